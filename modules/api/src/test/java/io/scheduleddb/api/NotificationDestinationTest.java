@@ -7,15 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.NotificationRule;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target.Header;
-import io.scheduleddb.api.log.LogFormat;
-import io.scheduleddb.api.log.NotificationCommand;
-import io.scheduleddb.api.log.QueueCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -66,31 +61,6 @@ class NotificationDestinationTest {
 
   private static Notification.Place place(String address) {
     return new Notification.Place(address, true, 1, 1, Instant.EPOCH);
-  }
-
-  private static List<Integer> logFormats(NotificationDestination destination) {
-    JobNotifications rules = new JobNotifications(null, new NotificationRule(1, destination));
-    return List.of(
-        LogFormat.of(new NotificationCommand.SetDefaultNotifications(rules)),
-        LogFormat.of(
-            new NotificationCommand.SendNotifications(
-                null, place(destination.text()), List.of(), false)),
-        LogFormat.of(
-            new QueueCommand.PutQueue(
-                Queue.unlimited("q").copy(it -> it.notifications = rules), false)));
-  }
-
-  @Test
-  void onlyADestinationWithOptionsNeedsTheNewLogFormat() {
-    assertEquals(List.of(17, 17, 17), logFormats(new NotificationDestination(URL)));
-    assertEquals(
-        List.of(18, 18, 18),
-        logFormats(new NotificationDestination(URL, NotificationFormat.SLACK, List.of(), null)));
-    List<Header> headers = List.of(new Header("A", "b"));
-    assertEquals(
-        List.of(18, 18, 18),
-        logFormats(
-            new NotificationDestination(URL, NotificationFormat.CLOUDEVENTS, headers, null)));
   }
 
   @Test

@@ -146,7 +146,7 @@ public final class RebuildSourceSearch {
       Throwable cause = e.getCause();
       if (cause instanceof ProblemException || cause instanceof PeerLinkException) {
         return new Result.None(
-            "the leader at %s did not verify its store, which needs release 1.1 or later (%s)"
+            "the leader at %s did not verify its store (%s)"
                 .formatted(address, cause.getMessage()));
       }
       throw new IllegalStateException("asking the leader to verify its store failed", e);

@@ -78,7 +78,7 @@ final class LocalReplica {
             this::appliedIndex,
             System::nanoTime);
     deadlines = new CommandDeadlines(options.clock()::wall, System::nanoTime);
-    commits = new CommitNotifier(formats);
+    commits = new CommitNotifier();
     applier.onUrgentEffects(commits::notifyAllFollowers);
     removal = new RemovalSignal(builder.removed);
     roles = new RoleReport(leadership);

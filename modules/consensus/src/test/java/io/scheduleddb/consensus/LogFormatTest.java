@@ -3,30 +3,20 @@ package io.scheduleddb.consensus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
-import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotifications;
-import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
-import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogFormat;
-import io.scheduleddb.api.log.PauseCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -86,23 +76,18 @@ class LogFormatTest {
     return since;
   }
 
-  /// If this fails, mark the new line with `since` [LogFormat#NEWEST] and update [LogFormat#of]. If
-  /// a release already has that format, raise `NEWEST` first.
   @Test
-  void everyNewFieldHasASinceMarker() throws IOException {
-    Set<String> known = new HashSet<>(Files.readAllLines(KNOWN));
+  void noFieldIsRemovedOrNewerThanTheNewestFormat() throws IOException {
     Map<String, Integer> schema = schema();
-    assertTrue(schema.keySet().containsAll(known), "a field is gone: list it as reserved");
-    List<String> undecided =
-        schema.entrySet().stream()
-            .filter(each -> !known.contains(each.getKey()) && each.getValue() <= 3)
-            .map(Map.Entry::getKey)
-            .toList();
-    assertEquals(List.of(), undecided, "without `// since 4` or later");
+    assertTrue(
+        schema.keySet().containsAll(Files.readAllLines(KNOWN)),
+        "a field is gone: list it as reserved");
     int newest = schema.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
     assertTrue(newest <= LogFormat.NEWEST, "LogFormat.NEWEST is less than " + newest);
   }
 
+  /// A line without a `since` marker counts as released.
+  ///
   /// The recorded logs can't show an addition, because no release has written it. Update the
   /// expected numbers only when you add a release to the list.
   @Test
@@ -116,79 +101,9 @@ class LogFormatTest {
     long fields = schema().values().stream().filter(since -> since <= released).count();
     long features = Stream.of(LogFeature.values()).filter(it -> it.isIn(released)).count();
     assertEquals(
-        "format 22 has 652 fields and 71 features",
+        "format 22 has 652 fields and 68 features",
         "format %d has %d fields and %d features".formatted(released, fields, features),
         "an addition belongs in format " + (released + 1));
-  }
-
-  @Test
-  void retryingTheFailuresOfLeasesByNameRequiresFormat18() {
-    for (String cause : List.of("lease_expired", "work_failed")) {
-      assertEquals(
-          18,
-          LogFormat.of(
-              new JobCommand.CreateJob(LogSamples.retrying(cause), Instant.EPOCH, null, null)),
-          cause);
-    }
-  }
-
-  @Test
-  void aColonInAJobIdOrHandlerRequiresFormat19() {
-    Set<String> checked = new HashSet<>();
-    LogSamples.all()
-        .forEach((sample, command) -> {
-          for (String name : jobNames(command.unwrapped())) {
-            // A name of the same length keeps the encoding valid.
-            ProtoWriter out = new ProtoWriter();
-            CommandCodec.write(out, command);
-            String prefix =
-                Character.toString(name.length()) + name.substring(0, name.length() - 1);
-            byte[] renamed =
-                new String(out.toBytes(), StandardCharsets.ISO_8859_1)
-                    .replace(Character.toString(name.length()) + name, prefix + ":")
-                    .getBytes(StandardCharsets.ISO_8859_1);
-            assertEquals(
-                Math.max(19, LogFormat.of(command)),
-                LogFormat.of(CommandCodec.read(new ProtoReader(renamed))),
-                sample + " " + name);
-            checked.add(command.unwrapped().getClass().getSimpleName());
-          }
-        });
-    assertTrue(
-        checked.containsAll(
-            List.of(
-                "CreateJob", "CreateJobs", "ReplaceJob", "DeleteJob", "TriggerJob", "PauseJob")),
-        checked::toString);
-  }
-
-  /// Returns the job IDs and handlers that a caller can put in a command.
-  private static List<String> jobNames(Command command) {
-    // PassPause is computed from a stored job.
-    if (!command.isFromClient()
-        || command instanceof PauseCommand.PassPause
-        || !command.getClass().getName().matches(".*(Job|ManualRun|Pause)Command.*")) {
-      return List.of();
-    }
-    return Pattern.compile("(?:\\[id=|handler=|After\\[\\w+=\\[)([\\w.~/-]+)")
-        .matcher(command.toString())
-        .results()
-        .map(it -> it.group(1))
-        .toList();
-  }
-
-  @Test
-  void aNamespaceDoesNotHideTheFormatOfNewerFields() {
-    for (String sample : List.of("create-job-oauth", "create-job-binary")) {
-      JobCommand.CreateJob create = (JobCommand.CreateJob) LogSamples.all().get(sample);
-      JobSpec own = create.spec();
-      JobSpec spec =
-          own.copy(it -> {
-            it.id = new JobId("billing/report");
-            it.notifications = JobNotifications.NONE;
-          });
-      assertEquals(
-          18, LogFormat.of(new JobCommand.CreateJob(spec, Instant.EPOCH, null, null)), sample);
-    }
   }
 
   @Test
@@ -215,11 +130,11 @@ class LogFormatTest {
     Message message =
         DynamicMessage.parseFrom(
             LogSchema.entry().getFile().findMessageTypeByName("Command"), out.toBytes());
-    return LogFormat.ofVersion(since(message, schema));
+    return since(message, schema);
   }
 
   private static int since(Message message, Map<String, Integer> schema) {
-    int newest = LogFormat.FIRST;
+    int newest = LogFormat.OLDEST_WRITTEN;
     for (Map.Entry<FieldDescriptor, Object> each : message.getAllFields().entrySet()) {
       int format = schema.get(each.getKey().getFullName());
       if (format == NOT_NEEDED) {
@@ -232,10 +147,6 @@ class LogFormatTest {
         newest =
             switch (value) {
               case Message inner -> Math.max(newest, since(inner, schema));
-              // One bit of this field, the scope `work`, is newer than the field.
-              case Integer bits
-                  when each.getKey().getFullName().endsWith("ApiKey.scopes") && (bits & 16) != 0 ->
-                  Math.max(newest, LogFormat.VERSION_1_1);
               case EnumValueDescriptor constant ->
                   Math.max(
                       newest,

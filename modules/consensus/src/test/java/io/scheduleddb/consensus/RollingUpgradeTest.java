@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
+import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;

@@ -186,7 +186,7 @@ public final class Scheduler {
     DueTimes dueTimes = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
-    AttemptTraces traces = new AttemptTraces(tracing, store.reader(), fence.log());
+    AttemptTraces traces = new AttemptTraces(tracing, store.reader());
     Dispatcher dispatcher =
         dispatcher(
             replicator, capacity, commandSender, searches, callSender, traces, tokens, delegation);
@@ -203,8 +203,7 @@ public final class Scheduler {
             jobLocks.calls(),
             clock,
             admission,
-            new JobMonitor(
-                store.reader(), options.slots(), clock, fence.log(), dispatcher::vitals));
+            new JobMonitor(store.reader(), options.slots(), clock, dispatcher::vitals));
     firstFreeTime = jobs::firstFreeTime;
     ReplicatedPauseService pauses =
         new ReplicatedPauseService(commandClient, checks, dueTimes, clock);
@@ -269,7 +268,6 @@ public final class Scheduler {
         jobLocks,
         stateMachine.waiters(),
         testCalls,
-        fence.log(),
         new DueTimes(calendars),
         traces,
         clock);

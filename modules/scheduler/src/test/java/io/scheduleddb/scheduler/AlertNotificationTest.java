@@ -3,11 +3,9 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender.Delivery;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.JobNotifications;
@@ -16,7 +14,6 @@ import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.NotificationCommand;
@@ -311,19 +308,6 @@ class AlertNotificationTest {
   }
 
   @Test
-  void optionsAreRefusedUntilAllNodesAreUpgraded() {
-    simulation.format = 17;
-    create(everyMinute("plain").with(JobSchema.ON_FAILURE, new NotificationRule(URL)));
-    JobDraft draft = everyMinute("a").with(JobSchema.ON_FAILURE, pagerDuty("key"));
-    assertThrows(ProblemException.class, () -> create(draft));
-    JobNotifications plain = new JobNotifications(new NotificationRule(URL), null);
-    assertThrows(
-        ProblemException.class,
-        () ->
-            simulation.askServices(services -> services.namespaces().put(TEAM, Quota.NONE, plain)));
-  }
-
-  @Test
   void aRecoveryHasEndedEvenForAnAlertmanagerWhoseClockIsBehind() {
     var to = new NotificationDestination(URL, NotificationFormat.ALERTMANAGER, List.of(), null);
     create(everyMinute("a").with(JobSchema.ON_FAILURE, new NotificationRule(1, to)));
@@ -332,23 +316,5 @@ class AlertNotificationTest {
         String.valueOf(calls().getLast().target().payload())
             .replaceFirst(".*endsAt\":\"([^\"]+).*", "$1");
     assertTrue(Instant.parse(endsAt).isBefore(in(120).minusSeconds(60)), endsAt);
-  }
-
-  @Test
-  void outputIsRefusedWhileANodeOfRelease11Remains() {
-    NotificationRule rule = new NotificationRule(1, new NotificationDestination(URL).withOutput());
-    assertEquals(rule, NotificationRule.parse(rule.text()));
-    simulation.format = LogFormat.VERSION_1_1;
-    assertThrows(
-        ProblemException.class, () -> create(everyMinute("a").with(JobSchema.ON_FAILURE, rule)));
-    JobNotifications rules = new JobNotifications(rule, null);
-    for (Command command :
-        List.of(
-            new NamespaceCommand.PutNamespace(TEAM, Quota.NONE, rules),
-            new NotificationCommand.SetDefaultNotifications(rules),
-            new QueueCommand.PutQueue(
-                Queue.unlimited("q").copy(it -> it.notifications = rules), false))) {
-      assertEquals(LogFormat.VERSION_1_2, LogFormat.of(command));
-    }
   }
 }

@@ -182,9 +182,6 @@ class DeclarationMarkerTest {
     cancelSchedule("before");
     passRetention();
     assertNull(job("before"));
-    JobDraft old = once("old", 5).asDeclaration();
-    var preview = simulation.ask(jobs -> jobs.previewReplacement(old, Precondition.none(), 1));
-    assertEquals(List.of(put(old).nextDue()), preview.outlook().next());
 
     String generated = "0190a1b2-0000-7000-8000-000000000001";
     cancelSchedule(generated);
@@ -196,11 +193,7 @@ class DeclarationMarkerTest {
   }
 
   private void cancelSchedule(String id) {
-    put(
-        once(id, 0)
-            .with(JobSchema.TIMESTAMP, null)
-            .with(JobSchema.CRON_EXPRESSION, "0 9 * * *")
-            .asDeclaration());
+    put(once(id, 0).with(JobSchema.TIMESTAMP, null).with(JobSchema.CRON_EXPRESSION, "0 9 * * *"));
     simulation.apply(new JobCommand.CancelJob(new JobId(id), null, List.of()));
   }
 }

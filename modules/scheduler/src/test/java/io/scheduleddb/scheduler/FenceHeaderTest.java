@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallSender.Delivery;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,26 +65,5 @@ class FenceHeaderTest {
     simulation.advance(Duration.ofMinutes(1));
 
     assertIncreasing(9);
-  }
-
-  @Test
-  void fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade() {
-    simulation.format = 17;
-    simulation.apply(JobSamples.once("a", in(1)));
-    simulation.settle();
-    long grant = simulation.store().reader().grants().getFirst().fence();
-    simulation.advance(Duration.ofSeconds(30));
-    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
-    // Nodes of release 1.0 accept only the fence of the grant, which all three attempts share.
-    assertEquals(Collections.nCopies(3, grant), recorded("a"));
-
-    // The format rises while a call is in flight.
-    simulation.apply(JobSamples.once("b", in(31)));
-    simulation.advance(Duration.ofMillis(1_001));
-    simulation.format = 18;
-    simulation.advance(Duration.ofSeconds(30));
-    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
-    assertIncreasing(6);
-    assertEquals(sent().subList(4, 6), recorded("b").subList(1, 3));
   }
 }

@@ -3,17 +3,13 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.NotificationDestination;
@@ -73,19 +69,6 @@ class HealthWatchTest {
         .filter(call -> call.job().isNotification())
         .<Object>map(call -> Json.object(String.valueOf(call.target().payload())).get("event"))
         .toList();
-  }
-
-  @Test
-  void aStallFromBeforeAnUpgradeIsReportedAfterIt() {
-    simulation.format = LogFormat.VERSION_1_3;
-    create(Duration.ofDays(1), 503);
-    simulation.advance(Duration.ofMinutes(65));
-    assertEquals(List.of(), events());
-
-    simulation.format = LogFormat.NEWEST;
-    simulation.advance(Duration.ofMinutes(3));
-
-    assertEquals(List.of("overdue"), events());
   }
 
   @Test
@@ -187,19 +170,6 @@ class HealthWatchTest {
   }
 
   @Test
-  void aNamespaceHasOneOverflowJobDuringARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_3;
-    simulation.receiver =
-        call -> new Response(call.job().isNotification() ? 503 : 400, Duration.ofMillis(3));
-    createReporting("a", 5, ALARMS + "a");
-    createReporting("b", 5, ALARMS + "b");
-    simulation.shortage = "the disk is full";
-    simulation.advance(Duration.ofSeconds(30));
-
-    assertEquals(3, simulation.store().reader().count(JobFilter.ALL, 9));
-  }
-
-  @Test
   void aNewLeaderGivesAUrlNoSecondOverflowJob() {
     String down = ALARMS + "down";
     simulation.receiver =
@@ -249,34 +219,6 @@ class HealthWatchTest {
     simulation.advance(Duration.ofMinutes(1));
 
     assertEquals(List.of("failed", "recovered"), events());
-  }
-
-  @Test
-  void remindersAreRefusedDuringARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_4;
-    JobDraft reminding =
-        JobSamples.draft("b", Duration.ofDays(1), in(5), Bounds.NONE)
-            .with(
-                JobSchema.ON_FAILURE,
-                new NotificationRule(NotificationRule.INHERITED, null, null, Duration.ofDays(1)));
-
-    ProblemException refusal =
-        assertThrows(ProblemException.class, () -> simulation.ask(jobs -> jobs.create(reminding)));
-
-    assertEquals(Problem.Kind.NOT_UPGRADED, refusal.problem().kind());
-  }
-
-  /// An older node would reject a job that a client has copied with that field.
-  @Test
-  void healthIsShownOnlyAfterARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_3;
-    create(Duration.ofMinutes(10), 200);
-    assertNull(simulation.scheduler().services().jobs().health(simulation.job("a")));
-
-    simulation.format = LogFormat.NEWEST;
-    simulation.advance(Duration.ofSeconds(10));
-
-    assertTrue(simulation.scheduler().services().jobs().health(simulation.job("a")).isHealthy());
   }
 
   @Test

@@ -225,19 +225,6 @@ class JobLimitsTest {
     assertTrue(exists("a"));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRefusedBatchGetsRoomFromTheLeaderDuringARollingUpgrade(boolean ofCluster) {
-    simulation.format = LogFormat.VERSION_1_3;
-    limit(ofCluster, 20);
-    run("a", 18);
-
-    assertEquals(
-        ofCluster ? Problem.Kind.CAPACITY : Problem.Kind.LIMITED, refusal(batch("b", 12)).kind());
-    simulation.advance(Duration.ofSeconds(2));
-    assertEquals(8, jobs());
-  }
-
   @Test
   void createsKeepATenthFreeDuringARollingUpgrade() {
     simulation.format = LogFormat.VERSION_1_3;

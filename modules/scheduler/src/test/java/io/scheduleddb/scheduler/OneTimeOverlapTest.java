@@ -255,12 +255,4 @@ class OneTimeOverlapTest {
         Outcome.CANCELLED,
         simulation.store().reader().outcome(simulation.job("once").number(), in(1)));
   }
-
-  @Test
-  void thePolicyTakesEffectOnlyAfterARollingUpgrade() {
-    simulation.format = 17;
-    start(Overlap.QUEUE);
-    replace(3);
-    assertCallsAt(1, 3);
-  }
 }

@@ -111,7 +111,6 @@ class OverdueCancellationTest {
   @Test
   void nothingChangesDuringARollingUpgrade() {
     cluster.format = LogFormat.VERSION_1_3;
-    assertEquals(Problem.Kind.CONFLICT, refusal("r", 60));
     assertEquals(Problem.Kind.UNAVAILABLE, refusal("once", 60));
   }
 }

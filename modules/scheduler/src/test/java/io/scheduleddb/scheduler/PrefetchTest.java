@@ -8,7 +8,6 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseRequest;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.namespace.Quota;
@@ -139,12 +138,5 @@ class PrefetchTest {
         "b", new JobValues().set(JobSchema.CONCURRENCY_KEY, "key").set(JobSchema.PRIORITY, 9L));
     LeaseRequest request = new LeaseRequest("work", List.of("run"), "w1", 1, "r1", 3);
     assertEquals(List.of("b a", "b a"), List.of(poll(request), poll(request)));
-  }
-
-  @Test
-  void nothingIsLeasedAheadDuringARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_3;
-    workers.enqueue("a", "b");
-    assertEquals("a", poll(POLL));
   }
 }

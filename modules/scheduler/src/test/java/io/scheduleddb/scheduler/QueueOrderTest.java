@@ -17,7 +17,6 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.QueueCommand;
@@ -437,12 +436,7 @@ class QueueOrderTest {
     simulation.format = LogFormat.VERSION_1_1;
     fillQueuesUnder(new Quota(0, null, null, 1));
     GrantedLease lease = poll(0).getFirst();
-    long index = simulation.store().applied().index();
     assertEquals(List.of(), poll(1));
-    assertEquals(index, simulation.store().applied().index());
-    simulation.apply(
-        new LeaseCommand.TakeLeases(
-            new LeaseRequest("q1", List.of("run"), "w", 1, null), "node-1"));
     Set<String> signaled = new TreeSet<>();
     simulation.scheduler().services().leases().onWork(signaled::add);
     workers.report(lease, LeaseFixture.COMPLETE);

@@ -41,8 +41,6 @@ import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.config.AuditSummaries;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -266,21 +264,6 @@ class RequestRecordsTest {
     passMinutes(2);
 
     assertEquals("a (1), b (1), c (1), d (1), ~ (1), other jobs (2) 7", audit().getLast());
-  }
-
-  @Test
-  void theExtendedModeCoversOnlyCreatesDuringARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_2;
-    enqueue("old", IdOrigin.SERVER);
-    simulation.format = LogFormat.VERSION_1_3;
-    simulation.restart(1_000, EarlyPurge.AUTO, AuditSummaries.EXTENDED);
-    passMinutes(2);
-    AuditStore.Reader audit = simulation.store().reader().audit();
-    assertEquals(AuditMode.ALL_SUMMARIES_NEAR_QUOTA, audit.settings().mode());
-
-    simulation.format = LogFormat.NEWEST;
-    passMinutes(2);
-    assertEquals(AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA, audit.settings().mode());
   }
 
   @Test

@@ -135,14 +135,4 @@ class ReusedIdTest {
     assertEquals(in(300), simulation.job("r").nextDue());
     assertEquals(List.of(), simulation.history("r"));
   }
-
-  @Test
-  void requestsWorkDuringARollingUpgrade() {
-    simulation.format = 17;
-    var backfilled =
-        simulation.askServices(services -> services.redeliveries().backfill(ID, LAST_MINUTE, ANY));
-    assertEquals(6, backfilled.taken());
-    simulation.ask(jobs -> jobs.cancel(ID, null, new Precondition.Revision(1)));
-    assertEquals(JobStatus.CANCELLED, simulation.job("r").status());
-  }
 }

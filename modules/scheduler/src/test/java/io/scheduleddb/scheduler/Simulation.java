@@ -331,7 +331,7 @@ final class Simulation implements AutoCloseable {
   }
 
   CompletableFuture<Reply> submit(Command command) {
-    if (LogFormat.of(command) > format) {
+    if (LogFormat.of(command) > Math.max(format, LogFormat.OLDEST_WRITTEN)) {
       return CompletableFuture.failedFuture(
           new ProblemException(Problem.Kind.NOT_UPGRADED, "a node runs an older version"));
     }

@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -39,7 +38,6 @@ class UpgradedWaitsTest {
       LeaseFixture workers = new LeaseFixture(simulation);
       workers.enqueue("a");
       GrantedLease first = workers.poll(POLL).getFirst();
-      assertNull(Objects.requireNonNull(first.steps()).lastOrder());
       workers.report(first, new LeaseReport.SaveStep("charge", "1"));
       workers.report(first, new LeaseReport.Sleep("trial", Duration.ofSeconds(10), null));
 

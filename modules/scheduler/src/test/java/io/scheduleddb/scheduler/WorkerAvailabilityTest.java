@@ -1,10 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -13,13 +10,9 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
-import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.step.ResumableHandlers;
-import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.scheduler.ScenarioJob.Kind;
 import io.scheduleddb.scheduler.ScenarioJob.Operation;
 import java.nio.file.Path;
@@ -84,22 +77,6 @@ class WorkerAvailabilityTest {
         observed.outcomes());
   }
 
-  @Test
-  void aLeaseOffersReturnsOnlyAfterARollingUpgrade() {
-    LeaseFixture workers = new LeaseFixture(simulation);
-    simulation.format = LogFormat.VERSION_1_1;
-    workers.enqueue("a", "b");
-    assertEquals(0, workers.take().shutdownReturns());
-    simulation.format = LogFormat.NEWEST;
-    GrantedLease lease = workers.take();
-    assertEquals(25, lease.shutdownReturns());
-    workers.report(lease, SHUTDOWN);
-    assertFalse(
-        assertInstanceOf(ReportResult.Accepted.class, workers.report(lease, SHUTDOWN)).applied());
-    workers.advance(1);
-    assertEquals(24, workers.take().shutdownReturns());
-  }
-
   private void minutely(Misfire misfire, Overlap overlap) {
     define(Kind.WORKER, true)
         .set(JobSchema.INTERVAL, new JobInterval.Exact(Duration.ofMinutes(1)))
@@ -148,34 +125,6 @@ class WorkerAvailabilityTest {
     job.perform(Operation.RESUME_QUEUE);
     observed.workUntil(230);
     assertEquals(Collections.nCopies(4, Outcome.COMPLETED), observed.outcomes());
-  }
-
-  @Test
-  void outputAndStepsAreOfferedOnlyAfterARollingUpgrade() {
-    LeaseFixture workers = new LeaseFixture(simulation);
-    for (int format : List.of(LogFormat.VERSION_1_1, LogFormat.NEWEST)) {
-      boolean isUpgraded = format == LogFormat.NEWEST;
-      simulation.format = format;
-      workers.enqueue("job-" + format);
-      GrantedLease lease =
-          workers
-              .poll(
-                  new LeaseRequest(
-                      "work", ResumableHandlers.offered(List.of("run")), "w1", 1, null))
-              .getFirst();
-      assertEquals(
-          isUpgraded ? StepList.EMPTY.forLease(0, new StepList.Replay(List.of(), null)) : null,
-          lease.steps());
-      assertEquals(isUpgraded, lease.acceptsOutput());
-      LeaseReport report =
-          new LeaseReport(
-              lease.token(), LeaseFixture.COMPLETE, new AttemptOutput("done", null, "4242"));
-      ReportResult.Accepted accepted = new ReportResult.Accepted(true, Outcome.COMPLETED, null);
-      assertEquals(
-          List.of(isUpgraded ? accepted : new ReportResult.Truncated(accepted)),
-          simulation.askServices(services -> services.leases().report(List.of(report))));
-      assertEquals(isUpgraded ? "w1" : null, workers.attempts("job-" + format).getFirst().worker());
-    }
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.log.WriteBudget;
@@ -75,17 +74,6 @@ class WorkerTakeoverTest {
     workers.create(JobSamples.once("a", in(10)));
     failOverAt(in(7));
     workers.advance(3);
-    assertEquals(List.of("a"), workers.polledIds());
-  }
-
-  @Test
-  void aJobWaitsForItsGrantDuringARollingUpgrade() {
-    simulation.format = LogFormat.VERSION_1_2;
-    workers.create(JobSamples.once("a", in(10)));
-    failOverAt(in(7));
-    workers.advance(3);
-    assertEquals(List.of(), workers.polledIds());
-    workers.advance(1);
     assertEquals(List.of("a"), workers.polledIds());
   }
 

@@ -18,7 +18,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
-import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.AttemptTrace;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
@@ -149,7 +148,7 @@ public final class OtlpTracing implements Tracing {
 
   /// Returns the name of a command in `log.proto`, which users see in traces.
   private static String commandName(Command command) {
-    Command unpinned = PinnedCommands.unpinned(command);
+    Command unpinned = command instanceof Envelope it ? it.unpinned() : command;
     if (!(unpinned instanceof Envelope envelope)) {
       return unpinned.getClass().getSimpleName();
     }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
 import jakarta.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,24 +50,6 @@ final class HeldRetryEndpointsTest {
     assertTrue(worker.explain("a").contains("attempt 2 is held until the job is resumed"));
     worker.post("/jobs/a/resume", "");
     assertEquals(2, worker.take().getInt("attempt"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aPauseSucceedsWithAWarningDuringARollingUpgrade(boolean bulk) {
-    http.client()
-        .server()
-        .spy
-        .intercept(
-            "pause",
-            invocation -> {
-              if (invocation.arguments().contains(true)) {
-                throw new ProblemException(Problem.Kind.NOT_UPGRADED, "n2 runs release 1.3");
-              }
-              return invocation.proceed();
-            });
-    assertTrue(pause(bulk, true).contains("repeat the pause after the upgrade"));
-    assertEquals("paused", worker.status("a"));
   }
 
   @Test

@@ -55,25 +55,11 @@ public record JobNotifications(
     return onFailure == null ? null : onFailure.repeatInterval();
   }
 
-  /// Returns the rules of the server's settings without `overdue_after`.
-  public JobNotifications withoutOverdueAfter() {
-    return of(
-        onFailure == null || onFailure.after() == NotificationRule.INHERITED
-            ? null
-            : new NotificationRule(onFailure.after(), onFailure.destination()),
-        onSuccess);
-  }
-
   /// Returns the destinations that are set explicitly in these rules, not inherited ones.
   public List<NotificationDestination> destinations() {
     return Stream.of(onFailure, onSuccess)
         .flatMap(rule -> Stream.ofNullable(rule == null ? null : rule.destination()))
         .toList();
-  }
-
-  /// Returns whether all destinations are plain, so that release 1.0 can read them.
-  public boolean isPlain() {
-    return destinations().stream().allMatch(NotificationDestination::isPlain);
   }
 
   /// Returns the approximate size, in characters.

@@ -173,11 +173,6 @@ public record Queue(
     return takesTurns() || order.strictPriority();
   }
 
-  /// Returns whether the queue has a setting that release 1.1 lacks.
-  public boolean isNewerThanRelease11() {
-    return reorders() || keepCompleted != null || (rate != null && rate.burst() > 0);
-  }
-
   /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
     return copy(it -> {

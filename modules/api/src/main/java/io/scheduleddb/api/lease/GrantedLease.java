@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param after the JSON array that describes the job's predecessors, or null if it has none
 /// @param trace the span of this attempt, if it is traced
 /// @param shutdownReturns how many more attempts a shutdown may end without using one up
-/// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
-/// @param steps null unless the worker and all nodes support steps
+/// @param steps null unless the worker supports steps
 /// @param isLastAttempt whether the retry policy allows no further attempt
 /// @param failures how many earlier attempts count toward the retry policy
 /// @param isAtMostOnce whether the job's delivery rules out steps and waits
@@ -39,7 +38,6 @@ public record GrantedLease(
     @Nullable String after,
     @Nullable TraceContext trace,
     int shutdownReturns,
-    boolean acceptsOutput,
     @Nullable StepList steps,
     boolean isLastAttempt,
     int failures,

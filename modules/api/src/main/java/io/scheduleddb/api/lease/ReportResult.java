@@ -22,7 +22,7 @@ public sealed interface ReportResult {
   /// @param order its position in the order of finishing
   /// @param ended the waits that [LeaseReport#after] asks for, or null
   /// @param isBudgetReset whether the retry budget begins with this attempt because of progress;
-  ///   null without [LeaseReport#after], and during a rolling upgrade
+  ///   null without [LeaseReport#after]
   record StepSaved(
       boolean applied,
       @Nullable String value,

@@ -1,8 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
@@ -55,7 +52,6 @@ public sealed interface CalendarCommand extends Command {
                 .read(in ->
                     new PutCalendar(
                         in.text(1), Exclusions.parse(in.text(in.has(4) ? 4 : 2)), in.maybeText(3)))
-                .since(it -> it.exclusions().isInJobZone() ? VERSION_1_0 : VERSION_0_1)
                 .auditSubject(PutCalendar::name)
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.exclusions()))
@@ -63,7 +59,6 @@ public sealed interface CalendarCommand extends Command {
             CommandType.define(41, DeleteCalendar.class)
                 .write((out, it) -> out.text(1, it.name()))
                 .read(in -> new DeleteCalendar(in.text(1)))
-                .since(VERSION_0_1)
                 .auditSubject(DeleteCalendar::name)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -72,7 +67,6 @@ public sealed interface CalendarCommand extends Command {
                 .write(Types::writeFollow)
                 .read(in ->
                     new FollowCalendar(in.text(1), in.number(2), in.maybe(3, ProtoReader::number)))
-                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -86,7 +80,6 @@ public sealed interface CalendarCommand extends Command {
                 .read(in ->
                     new RescheduleJob(
                         new JobId(in.text(1)), in.maybeTime(2), in.maybeTime(3), in.times(4)))
-                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -97,7 +90,6 @@ public sealed interface CalendarCommand extends Command {
             CommandType.define(70, NoteZoneData.class)
                 .write((out, it) -> out.text(1, it.version()))
                 .read(in -> new NoteZoneData(in.text(1)))
-                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

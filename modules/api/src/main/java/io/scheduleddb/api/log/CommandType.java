@@ -11,8 +11,9 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The wire format and the properties of one kind of command. No property has a default: the table
-/// of types fails to load if a definition omits one. [Builder] describes the properties.
+/// The wire format and the properties of one kind of command. Only the log format has a default:
+/// the table of types fails to load if a definition omits another property. [Builder] describes
+/// them.
 record CommandType<C extends Command>(
     int field,
     Class<C> kind,
@@ -36,7 +37,7 @@ record CommandType<C extends Command>(
     private final Class<C> kind;
     private @Nullable BiConsumer<ProtoWriter, C> writer;
     private @Nullable Function<ProtoReader, C> reader;
-    private @Nullable ToIntFunction<C> format;
+    private ToIntFunction<C> format = _ -> LogFormat.OLDEST_WRITTEN;
     private boolean audited;
     private @Nullable Function<C, @Nullable String> auditSubject;
     private @Nullable Function<C, @Nullable CommandLock> lock;
@@ -65,7 +66,8 @@ record CommandType<C extends Command>(
       return this;
     }
 
-    /// Sets the lowest [LogFormat] in which the command can be logged.
+    /// Sets the lowest [LogFormat] in which the command can be logged, if that is later than
+    /// [LogFormat#OLDEST_WRITTEN].
     Builder<C> since(int format) {
       return since(_ -> format);
     }
@@ -143,7 +145,7 @@ record CommandType<C extends Command>(
           kind,
           declared(writer, "writer"),
           declared(reader, "reader"),
-          declared(format, "log format"),
+          format,
           audited,
           declared(auditSubject, "audit subject"),
           declared(lock, "lock"),

@@ -1,11 +1,7 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeySecret;
-import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -64,7 +60,6 @@ public sealed interface CredentialCommand extends Command {
             CommandType.define(80, CreateKey.class)
                 .write((out, it) -> out.message(1, it.key(), ApiKeyCodec::write))
                 .read(in -> new CreateKey(in.message(1, ApiKeyCodec::read)))
-                .since(it -> it.key().scopes().contains(Scope.WORK) ? VERSION_1_1 : VERSION_1_0)
                 .auditSubject(it -> it.key().id())
                 .takesNoLock()
                 .stores(_ -> 0)
@@ -77,7 +72,6 @@ public sealed interface CredentialCommand extends Command {
                 })
                 .read(in ->
                     new RotateKey(in.text(1), in.message(2, ApiKeyCodec::readSecret), in.time(3)))
-                .since(VERSION_1_0)
                 .auditSubject(RotateKey::id)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -85,7 +79,6 @@ public sealed interface CredentialCommand extends Command {
             CommandType.define(82, DeleteKey.class)
                 .write((out, it) -> out.text(1, it.id()))
                 .read(in -> new DeleteKey(in.text(1)))
-                .since(VERSION_1_0)
                 .auditSubject(DeleteKey::id)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -96,7 +89,6 @@ public sealed interface CredentialCommand extends Command {
                   out.time(2, it.at());
                 })
                 .read(in -> new NoteKeyUse(in.text(1), in.time(2)))
-                .since(VERSION_1_0)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -104,7 +96,6 @@ public sealed interface CredentialCommand extends Command {
             CommandType.define(84, PutSecret.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
-                .since(it -> it.unchanged() == null ? VERSION_1_0 : VERSION_1_1)
                 .auditSubject(PutSecret::name)
                 .takesNoLock()
                 .stores(_ -> 0)
@@ -112,7 +103,6 @@ public sealed interface CredentialCommand extends Command {
             CommandType.define(85, DeleteSecret.class)
                 .write((out, it) -> out.text(1, it.name()))
                 .read(in -> new DeleteSecret(in.text(1)))
-                .since(VERSION_1_0)
                 .auditSubject(DeleteSecret::name)
                 .takesNoLock()
                 .exemptFromStorageLimits()

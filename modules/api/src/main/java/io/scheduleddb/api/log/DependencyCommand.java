@@ -17,14 +17,12 @@ public sealed interface DependencyCommand extends Command {
             CommandType.define(106, UnblockDependents.class)
                 .write((_, _) -> {})
                 .read(_ -> new UnblockDependents())
-                .since(LogFormat.VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(107, MarkRestored.class)
                 .write((out, it) -> out.number(1, it.job()))
                 .read(in -> new MarkRestored(in.number(1)))
-                .since(LogFormat.VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

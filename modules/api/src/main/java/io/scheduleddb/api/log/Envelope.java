@@ -62,22 +62,16 @@ public record Envelope(
     return new Envelope(other, condition, calendarIndex, request, settingsIndex);
   }
 
-  /// Returns the command with another condition, without an envelope if it no longer needs one.
-  Command withCondition(@Nullable Condition other) {
+  /// Returns the command without its [Precondition.SameJob], and without an envelope if it no
+  /// longer needs one.
+  public Command unpinned() {
+    if (!(condition instanceof Condition(var id, Precondition.SameJob(_, var rest)))) {
+      return this;
+    }
+    Condition other = rest instanceof Precondition.None ? null : new Condition(id, rest);
     return other == null && calendarIndex == null && request == null && settingsIndex == null
         ? command
         : new Envelope(command, other, calendarIndex, request, settingsIndex);
-  }
-
-  /// Returns the lowest log format in which the envelope itself can be logged.
-  int format() {
-    if (settingsIndex != null) {
-      return LogFormat.VERSION_1_5;
-    }
-    if (condition != null && condition.expected instanceof Precondition.SameJob) {
-      return LogFormat.VERSION_1_1;
-    }
-    return condition == null && calendarIndex == null ? LogFormat.FIRST : LogFormat.VERSION_0_1;
   }
 
   @Override

@@ -1,8 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
@@ -106,19 +103,12 @@ public sealed interface ExecutionCommand extends Command {
                 })
                 .read(in -> new AdvanceJob(in.number(1), in.time(2), in.maybeTime(3)))
                 // Equal times mark a job whose time zone is unknown; see `UnknownZones`.
-                .since(it -> it.due().equals(it.nextDue()) ? VERSION_0_1 : FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesJob(AdvanceJob::job),
             CommandType.define(10, RecordAttempt.class)
                 .write(Types::writeRecord)
                 .readInOrder(Types::readRecord)
-                .since(it ->
-                    it.attempt().diagnostics().traceId() != null
-                        ? LogFormat.VERSION_1_3
-                        : Math.max(
-                            it.attempt().waited().isZero() ? LogFormat.of(it.entry()) : VERSION_0_1,
-                            LogFormat.of(it.verdict())))
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -139,7 +129,6 @@ public sealed interface ExecutionCommand extends Command {
                         in.constant(3, ProtoEnums.OUTCOME),
                         in.maybeText(4),
                         in.maybeTime(5)))
-                .since(it -> LogFormat.of(it.entry()))
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesJob(it -> it.entry().job()),
@@ -156,7 +145,6 @@ public sealed interface ExecutionCommand extends Command {
                         in.number(2),
                         in.text(3),
                         in.maybeTime(4)))
-                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesJob(it -> it.entry().job()),
@@ -175,7 +163,6 @@ public sealed interface ExecutionCommand extends Command {
                         in.number(3),
                         in.times(4),
                         in.text(5)))
-                .since(VERSION_0_1)
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->

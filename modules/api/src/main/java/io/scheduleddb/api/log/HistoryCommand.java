@@ -1,9 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditMode;
@@ -92,7 +88,6 @@ public sealed interface HistoryCommand extends Command {
                   out.maybeTime(4, it.auditBefore());
                 })
                 .read(in -> new PurgeHistory(in.time(1), in.time(2), in.small(3), in.maybeTime(4)))
-                .since(FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -101,7 +96,6 @@ public sealed interface HistoryCommand extends Command {
                     out.messages(1, it.executions(), ManualRunCommand.Types::writeRecorded))
                 .read(
                     in -> new PurgeSuccesses(in.messages(1, ManualRunCommand.Types::readRecorded)))
-                .since(VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -116,14 +110,12 @@ public sealed interface HistoryCommand extends Command {
                             ? in.constant(1, ProtoEnums.PURGE_STAGE)
                             : PurgeStage.EARLIER_OUTPUT,
                         in.messages(2, ManualRunCommand.Types::readRecorded)))
-                .since(LogFormat.VERSION_1_3)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(161, ConfirmCreates.class)
                 .write((out, it) -> it.keys().forEach(key -> out.maybeText(1, key)))
                 .read(in -> new ConfirmCreates(in.all(1, ProtoReader::text)))
-                .since(LogFormat.VERSION_1_3)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -131,7 +123,6 @@ public sealed interface HistoryCommand extends Command {
             CommandType.define(162, RequestRoom.class)
                 .write((out, it) -> out.number(1, it.jobs()))
                 .read(in -> new RequestRoom(in.small(1)))
-                .since(LogFormat.VERSION_1_3)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -145,7 +136,6 @@ public sealed interface HistoryCommand extends Command {
                 .read(in ->
                     new MakeRoom(
                         in.has(1) ? new NamespaceName(in.text(1)) : null, in.small(2), in.flag(3)))
-                .since(LogFormat.VERSION_1_4)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -153,7 +143,6 @@ public sealed interface HistoryCommand extends Command {
             CommandType.define(86, NoteAudit.class)
                 .write((out, it) -> out.messages(1, it.entries(), Types::writeEntry))
                 .read(in -> new NoteAudit(in.messages(1, Types::readEntry)))
-                .since(VERSION_1_0)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -163,17 +152,12 @@ public sealed interface HistoryCommand extends Command {
                 .read(in ->
                     new SetAuditMode(
                         in.has(1) ? in.constant(1, ProtoEnums.AUDIT_MODE) : AuditMode.DETAILED))
-                .since(it ->
-                    it.mode().isExtended()
-                        ? LogFormat.VERSION_1_4
-                        : it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(13, CheckContent.class)
                 .write((_, _) -> {})
                 .read(_ -> new CheckContent())
-                .since(FIRST)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()

@@ -63,7 +63,6 @@ public sealed interface IncidentCommand extends Command {
                   out.messages(2, it.findings(), Types::writeFinding);
                 })
                 .read(in -> new ReportStalls(in.time(1), in.messages(2, Types::readFinding)))
-                .since(LogFormat.VERSION_1_4)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -72,21 +71,18 @@ public sealed interface IncidentCommand extends Command {
                 .read(in ->
                     new ReportBacklog(
                         in.text(1), in.span(2), in.time(3), in.messages(4, Types::readGroup)))
-                .since(LogFormat.VERSION_1_4)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(182, ReconcileIncidents.class)
                 .write((out, it) -> it.jobs().forEach(id -> out.text(1, id.value())))
                 .read(in -> new ReconcileIncidents(in.all(1, id -> new JobId(id.text()))))
-                .since(LogFormat.VERSION_1_4)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(183, AcknowledgeFailure.class)
                 .write((out, it) -> out.text(1, it.id().value()))
                 .read(in -> new AcknowledgeFailure(new JobId(in.text(1))))
-                .since(LogFormat.VERSION_1_5)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()

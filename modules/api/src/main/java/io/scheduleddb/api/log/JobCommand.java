@@ -1,9 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -15,6 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import java.time.Instant;
 import java.util.List;
@@ -212,7 +209,7 @@ public sealed interface JobCommand extends Command {
             CommandType.define(1, CreateJob.class)
                 .write(Types::writeCreate)
                 .readInOrder(Types::readCreate)
-                .since(it -> it.isPaused() ? LogFormat.VERSION_1_5 : LogFormat.of(it.spec()))
+                .since(it -> JobSchema.since(it.spec()))
                 .auditSubject(it -> it.spec().id().value())
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.spec()))
@@ -225,8 +222,7 @@ public sealed interface JobCommand extends Command {
                 .read(in ->
                     new CreateJobs(
                         in.messages(1, Types::readCreate), in.maybeMessage(2, Types::readKey)))
-                .since(
-                    it -> it.jobs().stream().mapToInt(LogFormat::of).reduce(VERSION_0_1, Math::max))
+                .since(it -> format(it.jobs()))
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
@@ -246,7 +242,7 @@ public sealed interface JobCommand extends Command {
                         in.text(3),
                         in.all(4, ProtoReader::text),
                         in.messages(5, Types::readCreate)))
-                .since(LogFormat.VERSION_1_2)
+                .since(it -> format(it.jobs()))
                 .auditSubject(it -> it.parent().value())
                 .takesNoLock()
                 .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())
@@ -254,7 +250,6 @@ public sealed interface JobCommand extends Command {
             CommandType.define(26, UseKey.class)
                 .write((out, it) -> writeKey(out, it.key()))
                 .readInOrder(in -> new UseKey(readKey(in)))
-                .since(VERSION_0_1)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -278,12 +273,7 @@ public sealed interface JobCommand extends Command {
                         in.times(5),
                         in.maybeMessage(6, Types::readKey),
                         in.constant(7, ProtoEnums.DECLARATION)))
-                .since(it ->
-                    Math.max(
-                        it.declaration() != DeclarationState.NONE
-                            ? LogFormat.VERSION_1_4
-                            : it.key() == null ? VERSION_0_1 : VERSION_1_1,
-                        LogFormat.of(it.job())))
+                .since(it -> LogFormat.of(it.job()))
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -307,7 +297,6 @@ public sealed interface JobCommand extends Command {
                 })
                 .read(in ->
                     new CancelJob(new JobId(in.text(1)), in.maybeText(2), in.times(3), in.times(4)))
-                .since(FIRST)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -318,13 +307,16 @@ public sealed interface JobCommand extends Command {
             CommandType.define(3, DeleteJob.class)
                 .write((out, it) -> out.text(1, it.id().value()))
                 .read(in -> new DeleteJob(new JobId(in.text(1))))
-                .since(FIRST)
                 .auditSubject(it -> it.id().value())
                 .locks(it -> new CommandLock.OfJob(it.id()))
                 .exemptFromStorageLimits()
                 .advancesNoJob());
 
     private Types() {}
+
+    private static int format(List<CreateJob> jobs) {
+      return jobs.stream().mapToInt(LogFormat::of).reduce(LogFormat.OLDEST_WRITTEN, Math::max);
+    }
 
     static void writeCreate(ProtoWriter out, CreateJob create) {
       out.message(1, create.spec(), JobSpecCodec::write);

@@ -122,20 +122,11 @@ public sealed interface LeaseCommand extends Command {
             define(100, SetLeaseKey.class)
                 .write((out, it) -> out.text(1, it.key()))
                 .read(in -> new SetLeaseKey(in.text(1))),
-            define(101, TakeLeases.class)
-                .since(it ->
-                    it.request().prefetch() == 0 ? LogFormat.VERSION_1_1 : LogFormat.VERSION_1_4)
-                .write(Types::writeTake)
-                .read(Types::readTake),
+            define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
             define(102, ReportLeases.class)
-                .since(it ->
-                    it.reports().stream()
-                        .mapToInt(Types::format)
-                        .reduce(LogFormat.VERSION_1_1, Math::max))
                 .write((out, it) -> out.messages(1, it.reports(), LeaseReportCodec::write))
                 .read(in -> new ReportLeases(in.messages(1, LeaseReportCodec::read))),
             define(103, ExpireLease.class)
-                .since(it -> it.traceId() == null ? LogFormat.VERSION_1_1 : LogFormat.VERSION_1_3)
                 .write((out, it) -> {
                   out.message(1, it.lease(), LeaseReportCodec::writeId);
                   out.time(2, it.expiresAt());
@@ -159,7 +150,6 @@ public sealed interface LeaseCommand extends Command {
                 })
                 .read(in -> new ExtendLease(in.message(1, LeaseReportCodec::readId), in.time(2))),
             define(105, ExpireWaiting.class)
-                .since(it -> it.absent().isEmpty() ? LogFormat.VERSION_1_1 : LogFormat.VERSION_1_2)
                 .write((out, it) -> out.messages(1, it.absent(), Types::writeHandler))
                 .read(in -> new ExpireWaiting(in.messages(1, Types::readHandler))));
 
@@ -167,34 +157,10 @@ public sealed interface LeaseCommand extends Command {
 
     private static <C extends Command> CommandType.Builder<C> define(int field, Class<C> kind) {
       return CommandType.define(field, kind)
-          .since(LogFormat.VERSION_1_1)
           .notAudited()
           .takesNoLock()
           .exemptFromStorageLimits()
           .advancesNoJob();
-    }
-
-    private static int format(Report report) {
-      if (!report.marks().isEmpty()
-          || report.isLegacy()
-          || LeaseReport.Release.UNDELIVERED.equals(report.action())) {
-        return LogFormat.VERSION_1_4;
-      }
-      if (report.action() instanceof LeaseReport.BeginWaits
-          || report.action() instanceof LeaseReport.AwaitAny
-          || !report.diagnostics().equals(AttemptDiagnostics.NONE)
-          || (report.action() instanceof LeaseReport.Fail fail && fail.holdsWholeQueue())) {
-        return LogFormat.VERSION_1_3;
-      }
-      return isNewerThanRelease11(report) ? LogFormat.VERSION_1_2 : LogFormat.VERSION_1_1;
-    }
-
-    private static boolean isNewerThanRelease11(Report report) {
-      return report.action() instanceof LeaseReport.SaveStep
-          || report.action() instanceof LeaseReport.Suspend
-          || !report.output().equals(AttemptOutput.NONE)
-          || (report.action() instanceof LeaseReport.Fail fail
-              && (fail.isShutdown() || fail.isRateLimited()));
     }
 
     private static void writeHandler(ProtoWriter out, QueueHandler handler) {

@@ -93,8 +93,6 @@ public enum LogFeature {
   BOUNDED_RECORDS(VERSION_1_2),
   /// An attempt keeps the name of its worker and its output.
   ATTEMPT_OUTPUT(VERSION_1_2),
-  /// Leases offer steps.
-  STEPS(VERSION_1_2),
 
   /// Steps are numbered in the order of finishing, an execution can have several waits, progress
   /// resets its retry budget, and a group keeps the order and the errors of its children.
@@ -121,9 +119,6 @@ public enum LogFeature {
   /// rules for resumable executions and their children.
   RESUMABLE_RULES(VERSION_1_3),
 
-  /// A new leader queues the executions of workers before it has any grant.
-  QUEUED_DURING_TAKEOVER(VERSION_1_3),
-
   /// A pause, a new time or a trigger also stops an execution that may already have been called.
   STOPS_UNCERTAIN_CALLS(VERSION_1_3),
 
@@ -144,8 +139,6 @@ public enum LogFeature {
   CRASH_ISOLATION(VERSION_1_4),
   /// A concurrency key without a limit offers its first execution for each handler.
   HANDLER_TURNS(VERSION_1_4),
-  /// A poll can lease executions ahead.
-  PREFETCH(VERSION_1_4),
 
   /// Jobs have a health, which is reported until the destination has received it. Retries that the
   /// next scheduled time ends have failed, and a namespace has several overflow jobs.

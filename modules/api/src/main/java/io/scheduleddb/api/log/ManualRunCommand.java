@@ -1,9 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
-
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
@@ -51,10 +47,6 @@ public sealed interface ManualRunCommand extends Command {
         List<Instant> inFlight,
         @Nullable String payload) {
       this(id, at, overlap, reason, key, inFlight, payload, null);
-    }
-
-    public TriggerJob withoutTrace() {
-      return new TriggerJob(id, at, overlap, reason, key, inFlight, payload);
     }
   }
 
@@ -178,10 +170,6 @@ public sealed interface ManualRunCommand extends Command {
                         in.times(6),
                         in.maybeText(7),
                         TraceContext.parse(in.text(8))))
-                .since(it ->
-                    it.trace() != null
-                        ? LogFormat.VERSION_1_3
-                        : it.payload() == null ? VERSION_0_1 : VERSION_1_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -212,7 +200,6 @@ public sealed interface ManualRunCommand extends Command {
                         in.times(3),
                         in.flag(4),
                         in.times(5)))
-                .since(it -> it.only().isEmpty() ? VERSION_1_1 : VERSION_1_2)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -238,10 +225,6 @@ public sealed interface ManualRunCommand extends Command {
                         in.times(4),
                         in.maybeText(5),
                         in.maybeMessage(6, Types::readAdvance)))
-                .since(it ->
-                    it.advance() != null
-                        ? LogFormat.VERSION_1_4
-                        : it.waitingIn() == null ? VERSION_1_1 : VERSION_1_2)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -264,7 +247,6 @@ public sealed interface ManualRunCommand extends Command {
                 })
                 .read(
                     in -> new SendEvent(new JobId(in.text(1)), in.time(2), in.text(3), in.text(4)))
-                .since(LogFormat.VERSION_1_3)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .stores(it -> it.value().length())
@@ -294,12 +276,6 @@ public sealed interface ManualRunCommand extends Command {
                                     ? RedeliveryOptions.Steps.REDELIVER_CHILDREN
                                     : RedeliveryOptions.Steps.KEEP),
                         in.maybeMessage(4, JobCommand.Types::readKey)))
-                .since(it ->
-                    it.options().resume()
-                            || it.options().steps() != RedeliveryOptions.Steps.KEEP
-                            || it.options().includesDependents()
-                        ? VERSION_1_2
-                        : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -313,7 +289,6 @@ public sealed interface ManualRunCommand extends Command {
                 .read(in ->
                     new RedeliverExecutions(
                         in.messages(1, Types::readRecorded), in.maybeText(2), in.flag(3)))
-                .since(it -> it.resume() ? VERSION_1_2 : VERSION_0_1)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -335,7 +310,6 @@ public sealed interface ManualRunCommand extends Command {
                         in.flag(4),
                         in.maybeText(5),
                         in.flag(6)))
-                .since(it -> it.includesDependents() ? VERSION_1_2 : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .stores(_ -> 0)

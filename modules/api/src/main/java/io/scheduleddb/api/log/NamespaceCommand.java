@@ -1,8 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
@@ -35,10 +32,6 @@ public sealed interface NamespaceCommand extends Command {
             CommandType.define(89, PutNamespace.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
-                .since(it ->
-                    it.quota().maxBytes() == 0 && it.notifications().equals(JobNotifications.NONE)
-                        ? VERSION_1_0
-                        : Math.max(VERSION_1_1, LogFormat.of(it.notifications())))
                 .auditSubject(it -> it.name().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -49,7 +42,6 @@ public sealed interface NamespaceCommand extends Command {
                   out.flag(2, it.whole());
                 })
                 .read(in -> new DeleteNamespace(new NamespaceName(in.text(1)), in.flag(2)))
-                .since(VERSION_1_0)
                 .auditSubject(it -> it.name().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()

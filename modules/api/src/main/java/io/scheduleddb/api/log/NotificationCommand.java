@@ -1,8 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.Notification;
@@ -42,14 +39,12 @@ public sealed interface NotificationCommand extends Command {
             CommandType.define(87, SendNotifications.class)
                 .write(Types::writeSend)
                 .read(Types::readSend)
-                .since(Types::format)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(88, SetDefaultNotifications.class)
                 .write((out, it) -> writeRules(out, 1, it.notifications()))
                 .read(in -> new SetDefaultNotifications(readRules(in, 1)))
-                .since(it -> LogFormat.of(it.notifications()))
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());
@@ -98,13 +93,6 @@ public sealed interface NotificationCommand extends Command {
       return JobNotifications.of(
           NotificationRule.parseOrNull(in.maybeText(first)),
           NotificationRule.parseOrNull(in.maybeText(first + 1)));
-    }
-
-    private static int format(SendNotifications send) {
-      int own =
-          Math.max(
-              send.overflow() ? VERSION_1_1 : VERSION_1_0, LogFormat.of(send.last().destination()));
-      return send.jobs().stream().mapToInt(LogFormat::of).reduce(own, Math::max);
     }
   }
 }

@@ -1,9 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -87,10 +83,6 @@ public sealed interface PauseCommand extends Command {
             CommandType.define(4, PauseJob.class)
                 .write(Types::writePause)
                 .read(Types::readPause)
-                .since(it ->
-                    it.holdsRetries()
-                        ? LogFormat.VERSION_1_4
-                        : it.pause() == null ? FIRST : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -105,7 +97,6 @@ public sealed interface PauseCommand extends Command {
                   out.time(2, it.nextDue());
                 })
                 .read(in -> new ResumeJob(new JobId(in.text(1)), in.time(2)))
-                .since(FIRST)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -123,7 +114,6 @@ public sealed interface PauseCommand extends Command {
                         in.maybeTime(2),
                         in.maybeConstant(3, ProtoEnums.MISFIRE),
                         in.maybeText(4)))
-                .since(VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(it -> new CommandLock.OfJob(it.id()))
                 .exemptFromStorageLimits()
@@ -135,7 +125,6 @@ public sealed interface PauseCommand extends Command {
                   out.time(3, it.nextDue());
                 })
                 .read(in -> new PassPause(new JobId(in.text(1)), in.times(2), in.time(3)))
-                .since(VERSION_0_1)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -146,7 +135,6 @@ public sealed interface PauseCommand extends Command {
                   out.maybeTime(2, it.startedUntil());
                 })
                 .read(in -> new PauseDeliveries(in.maybeText(1), in.maybeTime(2)))
-                .since(VERSION_1_1)
                 .auditSubject(_ -> null)
                 .locks(
                     _ -> new CommandLock.OfAllJobs(),
@@ -156,7 +144,6 @@ public sealed interface PauseCommand extends Command {
             CommandType.define(67, ResumeDeliveries.class)
                 .write((_, _) -> {})
                 .read(_ -> new ResumeDeliveries())
-                .since(VERSION_1_1)
                 .auditSubject(_ -> null)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -177,7 +164,6 @@ public sealed interface PauseCommand extends Command {
                             in.number(2),
                             in.number(3),
                             in.number(4))))
-                .since(LogFormat.VERSION_1_3)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()

@@ -23,7 +23,7 @@ public sealed interface Precondition {
 
   /// The job must have this [Job#number], which rules out a later job with the same ID, and must
   /// meet `condition`. Services add this precondition to a command that they computed from a stored
-  /// job; see [PinnedCommands].
+  /// job, because the job can be deleted and created again before the command reaches the log.
   record SameJob(long number, Precondition condition) implements Precondition {
     public SameJob {
       Invariant.check(!(condition instanceof SameJob), "precondition pinned twice", number);

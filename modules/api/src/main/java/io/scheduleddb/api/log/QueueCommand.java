@@ -1,15 +1,10 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.codec.KeyOverridesCodec;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
@@ -61,7 +56,6 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(50, PutQueue.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
-                .since(Types::formatOfPut)
                 .auditSubject(it -> it.queue().name())
                 .locks(
                     it -> it.queue().paused() ? new CommandLock.OfQueue(it.queue().name()) : null)
@@ -70,7 +64,6 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(51, DeleteQueue.class)
                 .write((out, it) -> out.text(1, it.name()))
                 .read(in -> new DeleteQueue(in.text(1)))
-                .since(VERSION_0_1)
                 .auditSubject(DeleteQueue::name)
                 .takesNoLock()
                 .exemptFromStorageLimits()
@@ -82,7 +75,6 @@ public sealed interface QueueCommand extends Command {
                   out.maybeText(3, it.reason());
                 })
                 .read(in -> new PauseQueue(in.text(1), in.flag(2), in.maybeText(3)))
-                .since(VERSION_0_1)
                 .auditSubject(PauseQueue::name)
                 .locks(it -> it.paused() ? new CommandLock.OfQueue(it.name()) : null)
                 .stores(_ -> 0)
@@ -96,14 +88,12 @@ public sealed interface QueueCommand extends Command {
                 .read(in ->
                     new Enqueue(
                         in.message(1, AttemptCodec::readEntry), in.number(2), in.maybeTime(3)))
-                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(54, Proceed.class)
                 .write((out, it) -> out.text(1, it.queue()))
                 .read(in -> new Proceed(in.text(1)))
-                .since(VERSION_0_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -114,7 +104,6 @@ public sealed interface QueueCommand extends Command {
                   out.maybeText(3, it.key());
                 })
                 .read(in -> new HoldQueue(in.text(1), in.time(2), in.maybeText(3)))
-                .since(it -> it.key() == null ? VERSION_1_0 : LogFormat.VERSION_1_2)
                 .locks(it -> new CommandLock.OfQueue(it.queue()))
                 .exemptFromStorageLimits()
                 .advancesNoJob());
@@ -173,29 +162,6 @@ public sealed interface QueueCommand extends Command {
               in.has(22) ? in.message(22, KeyOverridesCodec::read) : KeyOverrides.NONE);
       return new PutQueue(
           queue, in.flag(8), in.maybeMessage(20, inner -> readPut(inner.fields()).queue()));
-    }
-
-    private static int formatOfPut(PutQueue put) {
-      Queue expected = put.expected();
-      return expected == null
-          ? format(put.queue())
-          : Math.max(LogFormat.VERSION_1_3, Math.max(format(put.queue()), format(expected)));
-    }
-
-    private static int format(Queue queue) {
-      if (queue.releasesKeys() || !queue.keyOverrides().isEmpty()) {
-        return LogFormat.VERSION_1_5;
-      }
-      if (queue.isNewerThanRelease11()) {
-        return Math.max(LogFormat.VERSION_1_2, LogFormat.of(queue.notifications()));
-      }
-      if (queue.oauth() != null) {
-        return Math.max(VERSION_1_1, LogFormat.of(queue.notifications()));
-      }
-      int secret = queue.signingSecret() == null ? VERSION_0_1 : VERSION_1_0;
-      return queue.notifications().equals(JobNotifications.NONE)
-          ? secret
-          : LogFormat.of(queue.notifications());
     }
   }
 }

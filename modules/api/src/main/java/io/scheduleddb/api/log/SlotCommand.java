@@ -1,8 +1,5 @@
 package io.scheduleddb.api.log;
 
-import static io.scheduleddb.api.log.LogFormat.FIRST;
-import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
-
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -53,7 +50,6 @@ public sealed interface SlotCommand extends Command {
                   it.owners().forEach(owner -> out.maybeText(3, owner));
                 })
                 .read(in -> new GrantSlot(in.number(1), in.number(2), in.all(3, ProtoReader::text)))
-                .since(FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -63,7 +59,6 @@ public sealed interface SlotCommand extends Command {
                   out.number(2, it.epoch());
                 })
                 .read(in -> new CloseSlot(in.number(1), in.number(2)))
-                .since(FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -73,7 +68,6 @@ public sealed interface SlotCommand extends Command {
                   out.messages(2, it.inFlight(), Types::writeInFlight);
                 })
                 .read(in -> new RelinquishGrants(in.number(1), in.messages(2, Types::readInFlight)))
-                .since(FIRST)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
@@ -83,7 +77,6 @@ public sealed interface SlotCommand extends Command {
                   out.number(2, it.fence());
                 })
                 .read(in -> new ClaimCall(in.message(1, AttemptCodec::readEntry), in.number(2)))
-                .since(VERSION_1_1)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

@@ -1,6 +1,7 @@
 package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.LogFormat;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public final class JobField<T> {
   ///
   /// @param required whether every job has a value. If so, a zero value isn't written, and a
   ///   missing field is read as zero
-  /// @param since the first log format that has the field
+  /// @param since the lowest log format in which the field can be written
   record Place(JobPart part, int number, boolean required, int since) {}
 
   private JobField(Row<T> row, int index, String text) {
@@ -141,12 +142,17 @@ public final class JobField<T> {
     }
 
     /// Declares where the field is encoded, and that every job has a value for it.
-    Row<T> required(JobPart part, int number, int since) {
-      place = new Place(part, number, true, since);
+    Row<T> required(JobPart part, int number) {
+      place = new Place(part, number, true, LogFormat.OLDEST_WRITTEN);
       return this;
     }
 
     /// Declares where the field is encoded, and that a job may omit it.
+    Row<T> optional(JobPart part, int number) {
+      return optional(part, number, LogFormat.OLDEST_WRITTEN);
+    }
+
+    /// Declares an optional field that the log format `since` has added.
     Row<T> optional(JobPart part, int number, int since) {
       place = new Place(part, number, false, since);
       return this;

@@ -21,6 +21,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -95,7 +96,7 @@ public final class JobSchema {
       add(
           row("id", new FieldType.Name(NameSyntax.JOB))
               .from(spec -> spec.id().value())
-              .required(SPEC, 1, 1),
+              .required(SPEC, 1),
           """
           The job's ID, generated if omitted. Creating an identical job with the same ID again
           succeeds; a different job with that ID is rejected\
@@ -103,7 +104,7 @@ public final class JobSchema {
 
   public static final JobField<String> NAME =
       add(
-          row("name", text(200)).from(JobSpec::name).optional(SPEC, 18, 10),
+          row("name", text(200)).from(JobSpec::name).optional(SPEC, 18),
           "A display name, which lists show and searches match. It doesn't have to be unique");
 
   public static final JobField<Boolean> TYPE =
@@ -279,14 +280,14 @@ public final class JobSchema {
       add(
           row("start_date", new FieldType.Moment())
               .from(spec -> spec.bounds().start())
-              .optional(BOUNDS, 1, 1),
+              .optional(BOUNDS, 1),
           "The earliest time for which an execution is scheduled");
 
   public static final JobField<Instant> LAST_DATE =
       add(
           row("last_date", new FieldType.Moment())
               .from(spec -> spec.bounds().last())
-              .optional(BOUNDS, 2, 1),
+              .optional(BOUNDS, 2),
           """
           The latest time for which an execution is scheduled. A date without a time means the end
           of that day\
@@ -297,7 +298,7 @@ public final class JobSchema {
           row("max_occurrences", new FieldType.Whole(1, 1L << 53))
               .from(spec ->
                   spec.bounds().maxOccurrences() == 0 ? null : spec.bounds().maxOccurrences())
-              .optional(BOUNDS, 3, 1),
+              .optional(BOUNDS, 3),
           "The number of executions after which the job ends. Missed executions don't count");
 
   public static final JobField<List<String>> EXCLUDE_CALENDARS =
@@ -305,14 +306,14 @@ public final class JobSchema {
           row("exclude_calendars", new FieldType.Names(NameSyntax.RESOURCE, 16))
               .from(
                   spec -> spec.exclude().calendars().isEmpty() ? null : spec.exclude().calendars())
-              .optional(SPEC, 15, 5),
+              .optional(SPEC, 15),
           "Calendars whose excluded times are removed from the schedule. Recurring jobs only");
 
   public static final JobField<Exclusions> EXCLUDE =
       add(
           row("exclude", new FieldType.Times())
               .from(spec -> spec.exclude().own())
-              .optional(SPEC, 16, 5),
+              .optional(SPEC, 16),
           """
           An inline calendar for this job only, with at most 100 times and rules. Its `time_zone`
           defaults to the job's\
@@ -322,7 +323,7 @@ public final class JobSchema {
       add(
           row("exclude_policy", new FieldType.Choice<>(ProtoEnums.EXCLUDE_POLICY))
               .from(spec -> spec.exclude().movesTimes() ? spec.exclude().policy() : null)
-              .optional(SPEC, 23, 20)
+              .optional(SPEC, 23)
               .standard("skip")
               .reply("Omitted if the default applies"),
           """
@@ -336,7 +337,7 @@ public final class JobSchema {
       add(
           row("misfire_policy", new FieldType.Choice<>(ProtoEnums.MISFIRE))
               .from(spec -> spec.policies().misfire())
-              .required(POLICIES, 1, 1),
+              .required(POLICIES, 1),
           """
           Which overdue executions are delivered after an outage: all, only the newest, or none.
           The default is `fire_last` for a recurring job, and `fire_all` for a one-time job and
@@ -347,7 +348,7 @@ public final class JobSchema {
       add(
           row("misfire_max_age", new FieldType.Span(Duration.ofSeconds(10), TEN_YEARS))
               .from(spec -> spec.policies().misfireMaxAge())
-              .optional(POLICIES, 4, 3),
+              .optional(POLICIES, 4),
           "Misfires older than this are recorded as `missed`, regardless of `misfire_policy`");
 
   public static final JobField<Overlap> OVERLAP_POLICY =
@@ -355,7 +356,7 @@ public final class JobSchema {
           row("overlap_policy", new FieldType.Choice<>(ProtoEnums.OVERLAP))
               .from(spec -> spec.policies().overlap())
               .shownWhen((spec, overlap) -> spec.schedule().recurring() || overlap != Overlap.SKIP)
-              .required(POLICIES, 2, 1)
+              .required(POLICIES, 2)
               .standard("skip"),
           """
           What happens when an execution is due or triggered while an earlier one is still open.
@@ -373,7 +374,7 @@ public final class JobSchema {
                   spec.schedule() instanceof Schedule.After after
                       && !Boolean.FALSE.equals(after.repeats())
                       && spec.policies().overlap() == Overlap.SKIP)
-              .optional(POLICIES, 6, 19),
+              .optional(POLICIES, 6),
           """
           Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets \
           them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set\
@@ -383,7 +384,7 @@ public final class JobSchema {
       add(
           row("jitter", new FieldType.Span(MILLISECOND, DAY))
               .from(JobSpec::jitter)
-              .optional(SPEC, 14, 3),
+              .optional(SPEC, 14),
           """
           Spreads out jobs that are due at the same time. Each execution is delayed by a fraction
           of this duration that is constant for the job; `scheduled_at` doesn't change. Must be
@@ -394,7 +395,7 @@ public final class JobSchema {
       add(
           row("queue", new FieldType.Name(NameSyntax.RESOURCE))
               .from(spec -> spec.placement().queue())
-              .optional(LINE, 1, 6),
+              .optional(LINE, 1),
           "The queue whose limits apply to the job. It doesn't have to be created first");
 
   public static final JobField<Long> PRIORITY =
@@ -403,7 +404,7 @@ public final class JobSchema {
               .from(spec -> (long) spec.placement().priority())
               .shownWhen((spec, priority) ->
                   spec.placement().queue() != null || priority != QueuePlacement.USUAL_PRIORITY)
-              .required(LINE, 2, 6)
+              .required(LINE, 2)
               .standard("5"),
           """
           Among the jobs that are waiting in a queue, those with a higher priority start first. One
@@ -412,9 +413,7 @@ public final class JobSchema {
 
   public static final JobField<String> CONCURRENCY_KEY =
       add(
-          row("concurrency_key", word(256))
-              .from(spec -> spec.placement().key())
-              .optional(LINE, 3, 6),
+          row("concurrency_key", word(256)).from(spec -> spec.placement().key()).optional(LINE, 3),
           """
           Jobs with the same queue and key run in order of scheduled time, one at a time or up to
           the queue's `key_concurrency`. A failing job blocks the others until its last attempt,
@@ -425,7 +424,7 @@ public final class JobSchema {
       add(
           row("hold_key", new FieldType.Bool())
               .from(spec -> spec.policies().holdKey())
-              .optional(POLICIES, 10, 20),
+              .optional(POLICIES, 10),
           """
           If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends \
           it only to its own descendants. Otherwise, waits release the key. Requires `handler`\
@@ -435,7 +434,7 @@ public final class JobSchema {
       add(
           row("unique_key", word(256))
               .from(spec -> spec.policies().uniqueKey())
-              .optional(POLICIES, 8, 19),
+              .optional(POLICIES, 8),
           """
           A namespace has at most one unfinished job with this key. Creating another returns the \
           stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`\
@@ -445,7 +444,7 @@ public final class JobSchema {
       add(
           row("unique_for", new FieldType.Span(Duration.ofSeconds(1), TEN_YEARS))
               .from(spec -> spec.policies().uniqueFor())
-              .optional(POLICIES, 9, 19),
+              .optional(POLICIES, 9),
           """
           The job holds its `unique_key` for at least this long after its creation, even if it \
           finishes earlier. At most the retention of the history\
@@ -455,7 +454,7 @@ public final class JobSchema {
       add(
           row("unique_release", new FieldType.Choice<>(ProtoEnums.UNIQUE_RELEASE))
               .from(spec -> spec.policies().uniqueRelease())
-              .optional(POLICIES, 11, 20)
+              .optional(POLICIES, 11)
               .standard("finished")
               .reply("Omitted if the default applies"),
           """
@@ -468,7 +467,7 @@ public final class JobSchema {
       add(
           row("webhook_url", new FieldType.Address())
               .from(spec -> spec.target().url())
-              .optional(TARGET, 1, 1)
+              .optional(TARGET, 1)
               .reply("Omitted, like the other `webhook_` fields, if the job makes no call"),
           """
           The http or https URL to call. It must not contain credentials or a fragment. If it is
@@ -481,7 +480,7 @@ public final class JobSchema {
           row("webhook_method", new FieldType.Method())
               .from(spec -> spec.target() instanceof Target.Http http ? http.method() : "POST")
               .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
-              .required(TARGET, 2, 1)
+              .required(TARGET, 2)
               .standard("POST"),
           "The HTTP method (case-insensitive)");
 
@@ -490,7 +489,7 @@ public final class JobSchema {
           row("webhook_headers", new FieldType.Headers())
               .from(spec -> spec.target().headers())
               .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
-              .optional(TARGET, 3, 1),
+              .optional(TARGET, 3),
           """
           Additional request headers. Headers that the server sets itself are rejected, including
           `traceparent`, which it sends when tracing is enabled\
@@ -505,7 +504,7 @@ public final class JobSchema {
               .from(spec ->
                   body(spec) == Target.Body.ENVELOPE ? Target.Body.ENVELOPE : Target.Body.RAW)
               .shownWhen((spec, _) -> spec.target() instanceof Target.Http)
-              .required(TARGET, 5, 1)
+              .required(TARGET, 5)
               .standard("envelope"),
           """
           The format of the request body. `envelope`: the payload is wrapped in a JSON object that
@@ -518,14 +517,14 @@ public final class JobSchema {
       add(
           row("payload", new FieldType.Json())
               .from(spec -> body(spec) == Target.Body.BASE64 ? null : spec.target().payload())
-              .optional(TARGET, 4, 1),
+              .optional(TARGET, 4),
           "The data to send to the receiver, at most 262144 bytes of compact JSON");
 
   public static final JobField<String> PAYLOAD_BASE64 =
       add(
           row("payload_base64", new FieldType.Bytes(256 << 10))
               .from(spec -> body(spec) == Target.Body.BASE64 ? spec.target().payload() : null)
-              .optional(TARGET, 10, 18),
+              .optional(TARGET, 10),
           """
           A request body that is sent byte for byte, in base64. It replaces `payload` and implies
           `webhook_body: raw`. The `Content-Type` is `application/octet-stream` unless
@@ -536,7 +535,7 @@ public final class JobSchema {
       add(
           row("signing_secret", new FieldType.Name(NameSyntax.RESOURCE))
               .from(spec -> spec.target().proof().secret())
-              .optional(TARGET, 8, 11),
+              .optional(TARGET, 8),
           """
           The name of the secret used to sign the calls. Defaults to the signing secret of the
           queue or the server, if there is one\
@@ -546,7 +545,7 @@ public final class JobSchema {
       add(
           row("oidc_audience", word(1024))
               .from(spec -> spec.target().proof().audience())
-              .optional(TARGET, 9, 11),
+              .optional(TARGET, 9),
           """
           If set, each call carries an OpenID Connect token for this audience in
           `Authorization: Bearer`. Usually the receiver's URL\
@@ -556,7 +555,7 @@ public final class JobSchema {
       add(
           row("oauth2", new FieldType.OAuth())
               .from(spec -> spec.target().proof().oauth())
-              .optional(TARGET, 11, 18),
+              .optional(TARGET, 11),
           """
           OAuth 2.0 client credentials. If set, each call carries an access token from `token_url`
           in `Authorization: Bearer`. Defaults to the credentials of the queue\
@@ -566,7 +565,7 @@ public final class JobSchema {
       add(
           row("timeout", new FieldType.Span(MILLISECOND, HOUR))
               .from(spec -> spec.target().timeout())
-              .required(TARGET, 6, 1)
+              .required(TARGET, 6)
               .standard("30s")
               .reply("`PT0S` if the job has a `handler`, because no call is made"),
           "The time limit for one call, from connecting to the end of the response");
@@ -575,7 +574,7 @@ public final class JobSchema {
       add(
           row("handler", new FieldType.Name(NameSyntax.JOB))
               .from(spec -> spec.target() instanceof Target.Worker worker ? worker.handler() : null)
-              .optional(TARGET, 12, 18),
+              .optional(TARGET, 12),
           """
           The name by which workers fetch the job from its `queue`, which is required. It replaces
           `webhook_url` and the other settings of a call\
@@ -586,7 +585,7 @@ public final class JobSchema {
           row("worker_absence", new FieldType.Choice<>(ProtoEnums.WORKER_ABSENCE))
               .from(spec -> spec.policies().workerAbsence())
               .shownWhen((_, absence) -> absence != Policies.WorkerAbsence.WAIT)
-              .optional(POLICIES, 7, 19)
+              .optional(POLICIES, 7)
               .reply("Omitted if the default applies"),
           """
           What happens to scheduled executions while no worker offers the `handler`. `wait`, the \
@@ -601,7 +600,7 @@ public final class JobSchema {
                   spec.target() instanceof Target.Http http && http.lease() != null
                       ? Target.Completion.CALLBACK
                       : null)
-              .optional(TARGET, 13, 18)
+              .optional(TARGET, 13)
               .standard("response")
               .reply("Omitted if the default applies"),
           """
@@ -613,7 +612,7 @@ public final class JobSchema {
       add(
           row("work_timeout", new FieldType.Span(Duration.ofSeconds(1), Duration.ofDays(30)))
               .from(spec -> lease(spec, LeaseTerms::workTimeout))
-              .optional(TARGET, 14, 18),
+              .optional(TARGET, 14),
           """
           The longest time that one lease lasts, `1h` by default. Requires `handler` or
           `completion: callback`\
@@ -623,7 +622,7 @@ public final class JobSchema {
       add(
           row("heartbeat_timeout", new FieldType.Span(Duration.ofSeconds(5), DAY))
               .from(spec -> lease(spec, LeaseTerms::heartbeatTimeout))
-              .optional(TARGET, 15, 18),
+              .optional(TARGET, 15),
           """
           A lease expires after this long without a heartbeat. The default is `1m` with `handler`,
           and no limit with `completion: callback`. Requires one of the two\
@@ -634,7 +633,7 @@ public final class JobSchema {
           row("give_up_after", new FieldType.Span(Duration.ofSeconds(1), Duration.ofDays(365)))
               .in(RETRIES)
               .from(spec -> spec.retry().giveUpAfter())
-              .optional(RETRY, 10, 22),
+              .optional(RETRY, 10),
           """
           How long to keep trying after the first failure. The attempts and backoffs that you omit \
           are chosen to last that long\
@@ -645,7 +644,7 @@ public final class JobSchema {
           row("max_attempts", new FieldType.Whole(1, 100))
               .in(RETRIES)
               .from(spec -> (long) spec.retry().maxAttempts())
-              .required(RETRY, 1, 1)
+              .required(RETRY, 1)
               .standard("5"),
           """
           The maximum number of attempts, including the first. Without `give_up_after`, setting it \
@@ -657,7 +656,7 @@ public final class JobSchema {
           row("initial_backoff", new FieldType.Span(Duration.ZERO, DAY))
               .in(RETRIES)
               .from(spec -> spec.retry().initialBackoff())
-              .required(RETRY, 2, 1)
+              .required(RETRY, 2)
               .standard("1s"),
           "The delay before the first retry");
 
@@ -666,7 +665,7 @@ public final class JobSchema {
           row("multiplier", new FieldType.Decimal(1, 100))
               .in(RETRIES)
               .from(spec -> spec.retry().multiplier())
-              .required(RETRY, 3, 1)
+              .required(RETRY, 3)
               .standard("2"),
           "The factor by which the backoff grows after each retry");
 
@@ -675,7 +674,7 @@ public final class JobSchema {
           row("max_backoff", new FieldType.Span(Duration.ZERO, Duration.ofDays(30)))
               .in(RETRIES)
               .from(spec -> spec.retry().maxBackoff())
-              .required(RETRY, 4, 1)
+              .required(RETRY, 4)
               .standard("5m"),
           "The maximum delay between attempts");
 
@@ -684,7 +683,7 @@ public final class JobSchema {
           row("jitter", new FieldType.Flag("full", "none"))
               .in(RETRIES)
               .from(spec -> spec.retry().jitter())
-              .required(RETRY, 5, 1)
+              .required(RETRY, 5)
               .standard("full"),
           """
           `full` or `true`: wait a random time up to the backoff, and at least half of it if
@@ -696,7 +695,7 @@ public final class JobSchema {
           row("max_age", new FieldType.Span(Duration.ZERO, TEN_YEARS))
               .in(RETRIES)
               .from(spec -> spec.retry().maxAge())
-              .optional(RETRY, 6, 1),
+              .optional(RETRY, 6),
           """
           No retry is due later than this after the scheduled time, even if the job started late. \
           Alone, it makes the job keep trying until then. With `misfire_max_age`, no retry starts \
@@ -708,7 +707,7 @@ public final class JobSchema {
           row("on", new FieldType.Causes())
               .in(RETRIES)
               .from(spec -> spec.retry().on().equals(RetryOn.DEFAULT) ? null : spec.retry().on())
-              .optional(RETRY, 7, 10)
+              .optional(RETRY, 7)
               .reply("Omitted if the default applies"),
           """
           The failures to retry; any other failure is final. Accepts status codes (`404`), status
@@ -722,7 +721,7 @@ public final class JobSchema {
           row("until_next_execution", new FieldType.Bool())
               .in(RETRIES)
               .from(spec -> spec.retry().untilNext() ? true : null)
-              .optional(RETRY, 8, 19)
+              .optional(RETRY, 8)
               .reply("Omitted for the default policy"),
           """
           If `true`, retries stop at the job's next scheduled time, and jitter shortens a backoff \
@@ -734,7 +733,7 @@ public final class JobSchema {
           row("after_shutdown", new FieldType.Bool())
               .in(RETRIES)
               .from(spec -> spec.retry().afterShutdown() ? true : null)
-              .optional(RETRY, 9, 19),
+              .optional(RETRY, 9),
           """
           If `true`, an attempt that a worker stops for its shutdown is repeated even with \
           `max_attempts: 1`. With more attempts, it always is\
@@ -744,7 +743,7 @@ public final class JobSchema {
       add(
           row("delivery", new FieldType.Choice<>(ProtoEnums.GUARANTEE))
               .from(spec -> spec.policies().delivery())
-              .required(POLICIES, 3, 1)
+              .required(POLICIES, 3)
               .standard("at_least_once"),
           """
           The delivery guarantee. With `at_most_once`, an attempt is retried only if no byte of its
@@ -755,7 +754,7 @@ public final class JobSchema {
       add(
           row("on_failure", new FieldType.Notification(true))
               .from(spec -> spec.notifications().onFailure())
-              .optional(SPEC, 19, 12),
+              .optional(SPEC, 19),
           """
           Where to send a notification when an execution fails permanently, is missed or is
           overdue, and when the job recovers\
@@ -765,7 +764,7 @@ public final class JobSchema {
       add(
           row("on_success", new FieldType.Notification(false))
               .from(spec -> spec.notifications().onSuccess())
-              .optional(SPEC, 20, 12),
+              .optional(SPEC, 20),
           "Where to send a notification for each completed execution");
 
   public static final JobField<Long> PAUSE_AFTER_FAILURES =
@@ -775,24 +774,27 @@ public final class JobSchema {
                 int limit = spec.policies().pauseAfterFailures();
                 return limit == 0 ? null : (long) limit;
               })
-              .optional(POLICIES, 5, 12),
+              .optional(POLICIES, 5),
           "Pauses a recurring job after this many consecutive failed executions");
 
   public static final JobField<Map<String, String>> LABELS =
       add(
-          row("labels", new FieldType.Labels()).from(JobSpec::labels).optional(SPEC, 10, 1),
+          row("labels", new FieldType.Labels()).from(JobSpec::labels).optional(SPEC, 10),
           "Key-value pairs for selecting jobs in lists and bulk operations");
 
   public static final JobField<String> DESCRIPTION =
       add(
-          row("description", text(1024)).from(JobSpec::description).optional(SPEC, 11, 1),
+          row("description", text(1024)).from(JobSpec::description).optional(SPEC, 11),
           "A free-form description of the job");
 
   private static final List<JobField<?>> FIELDS = List.copyOf(ROWS);
 
-  /// The fields that were added after the first log format.
+  /// The fields that were added after [LogFormat#OLDEST_WRITTEN].
   private static final List<JobField<?>> ADDED_LATER =
-      FIELDS.stream().filter(field -> field.place() != null && field.place().since() > 1).toList();
+      FIELDS.stream()
+          .filter(
+              field -> field.place() != null && field.place().since() > LogFormat.OLDEST_WRITTEN)
+          .toList();
 
   /// The fields that define a schedule. A job has exactly one of them, but `delay` may accompany
   /// `after`.
@@ -818,7 +820,7 @@ public final class JobSchema {
 
   /// Returns the lowest log format that supports all fields of `spec`, not counting its schedule.
   public static int since(JobSpec spec) {
-    int newest = 1;
+    int newest = LogFormat.OLDEST_WRITTEN;
     for (JobField<?> field : ADDED_LATER) {
       JobField.Place place = field.place();
       if (place != null

@@ -170,8 +170,7 @@ public interface JobService {
   /// Returns the job's next retry from the local store, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
 
-  /// Returns the job's health. Returns null if it has none, and until all nodes are upgraded,
-  /// because those before release 1.4 reject a copy of a job that has the field.
+  /// Returns the job's health, or null if it has none.
   @Nullable JobHealth health(Job job);
 
   /// Returns the scheduled time of the job's oldest open execution that is neither its next one nor

@@ -15,7 +15,6 @@ class CommandTypeTest {
       List.of(
           type -> type.write((out, it) -> out.text(1, it.name())),
           type -> type.read(in -> new DeleteQueue(in.text(1))),
-          type -> type.since(LogFormat.FIRST),
           type -> type.auditSubject(DeleteQueue::name),
           CommandType.Builder::takesNoLock,
           CommandType.Builder::exemptFromStorageLimits,

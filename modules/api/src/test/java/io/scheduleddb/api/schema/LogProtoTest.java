@@ -2,6 +2,7 @@ package io.scheduleddb.api.schema;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobField.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +60,7 @@ class LogProtoTest {
           case FieldType.Headers _, FieldType.Labels _ -> "repeated Pair " + field.name();
           default -> "optional string " + field.name();
         };
-    return "  %s = %d; // since %d\n".formatted(type, place.number(), place.since());
+    String marker = place.since() > LogFormat.OLDEST_WRITTEN ? " // since " + place.since() : "";
+    return "  %s = %d;%s\n".formatted(type, place.number(), marker);
   }
 }

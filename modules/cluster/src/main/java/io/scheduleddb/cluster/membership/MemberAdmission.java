@@ -6,7 +6,6 @@ import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import java.util.Objects;
@@ -75,16 +74,6 @@ final class MemberAdmission {
           Kind.UNAVAILABLE,
           "member %s was in contact recently; %s can replace it once it is unreachable"
               .formatted(old.id(), peer.id()));
-    }
-  }
-
-  /// Returns whether the node at `address` confirms a release that can become a listener while it
-  /// runs. Nodes before 1.4 exit instead. May block on the network.
-  boolean canListen(String address) {
-    try {
-      return link.self(address).logFormat() >= LogFormat.VERSION_1_4;
-    } catch (PeerLinkException | ProblemException e) {
-      return false;
     }
   }
 

@@ -124,8 +124,7 @@ public final class MembershipController {
           "%s was removed; to join as a new node, stop it and move its data aside".formatted(id));
     }
     String old = admission.replacedMember(view, request.peer());
-    boolean votes =
-        !known && voterRules(view, gone.keySet()).joinsAsVoter(request.peer().httpAddress(), old);
+    boolean votes = !known && voterRules(view, gone.keySet()).joinsAsVoter(old);
     membership.add(request.peer(), votes, old, options.change());
     if (!known) {
       Event.of("member-added")
@@ -210,7 +209,7 @@ public final class MembershipController {
   }
 
   private VoterRules voterRules(ClusterView view, Set<String> nowGone) {
-    return new VoterRules(view, nowGone, quorum(view), admission::canListen);
+    return new VoterRules(view, nowGone, quorum(view));
   }
 
   private QuorumView quorum(ClusterView view) {

@@ -22,17 +22,14 @@ final class VoterRules {
   private static final long MAX_LAG_ENTRIES = 1_000;
 
   private final ClusterView view;
-  private final Predicate<String> canListen;
   private final List<Member> voters;
   private final List<Member> candidates;
   private final List<Member> availableVoters;
   private final long stayingVoters;
 
   /// @param gone the names of the nodes that the platform reports as gone
-  /// @param canListen whether the node at an HTTP address can become a listener while it runs
-  VoterRules(ClusterView view, Set<String> gone, QuorumView quorum, Predicate<String> canListen) {
+  VoterRules(ClusterView view, Set<String> gone, QuorumView quorum) {
     this.view = view;
-    this.canListen = canListen;
     voters = quorum.voters().stream().sorted(Ordinals.LOWEST_FIRST).toList();
     // A new leader reports recent contact with every member, but knows no position yet.
     long minIndex = Math.max(0, view.commitIndex() - MAX_LAG_ENTRIES);
@@ -52,13 +49,12 @@ final class VoterRules {
     return nodes == 4 ? 3 : Math.min(nodes, MAX_VOTERS);
   }
 
-  /// Returns whether the node at `address` joins as a voter.
+  /// Returns whether a node joins as a voter.
   ///
   /// @param replaced the peer ID of the member that it replaces, or null
-  boolean joinsAsVoter(String address, @Nullable String replaced) {
+  boolean joinsAsVoter(@Nullable String replaced) {
     long others = voters.stream().filter(each -> !each.id().equals(replaced)).count();
-    return others < votersAmong(others + candidates.size() + 1)
-        || others < MAX_VOTERS && !(canListen.test(address) && areVotersUpgraded());
+    return others < votersAmong(others + candidates.size() + 1);
   }
 
   /// Returns the next move, or null if none is needed or currently safe.
@@ -68,7 +64,7 @@ final class VoterRules {
         && stayingVoters < votersAmong(stayingVoters + candidates.size())) {
       return new MembershipMove.Promote(candidates.getFirst().id());
     }
-    if (voters.size() != 4 || availableVoters.size() != 4 || !areVotersUpgraded()) {
+    if (voters.size() != 4 || availableVoters.size() != 4) {
       return null;
     }
     String last = voters.getLast().id();
@@ -88,12 +84,5 @@ final class VoterRules {
     boolean needed =
         voters.size() == 3 && availableVoters.contains(member) && !member.id().equals(view.peer());
     return needed && !candidates.isEmpty() ? candidates.getFirst().id() : null;
-  }
-
-  /// Any voter may have to finish a change of role as the next leader.
-  private boolean areVotersUpgraded() {
-    return availableVoters.stream()
-        .map(Member::httpAddress)
-        .allMatch(address -> address != null && canListen.test(address));
   }
 }

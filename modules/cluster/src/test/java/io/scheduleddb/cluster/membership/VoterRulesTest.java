@@ -37,10 +37,10 @@ class VoterRulesTest {
 
     Cluster(String... voters) {
       log.with(Role.FOLLOWER, voters);
-      List.of(voters).forEach(id -> start(id, LogFormat.NEWEST));
+      List.of(voters).forEach(this::start);
     }
 
-    void start(String id, int format) {
+    void start(String id) {
       network.add(
           new PeerStatus(
               FoundingNodes.identity(id).peer(),
@@ -52,7 +52,7 @@ class VoterRulesTest {
               null,
               Set.of(),
               now,
-              format,
+              LogFormat.NEWEST,
               Set.of()));
     }
 
@@ -67,11 +67,7 @@ class VoterRulesTest {
     }
 
     boolean join(String id) {
-      return join(id, LogFormat.NEWEST);
-    }
-
-    boolean join(String id, int format) {
-      start(id, format);
+      start(id);
       var request =
           new JoinRequest(
               FoundingNodes.identity(id).peer(), FoundingNodes.CLUSTER, ID, FoundingNodes.GAP);
@@ -152,18 +148,6 @@ class VoterRulesTest {
   }
 
   @Test
-  void aFourthNodeOfAnOlderReleaseVotesUntilAllAreUpgraded() {
-    Cluster cluster = new Cluster("a", "b", "c");
-    cluster.join("d", LogFormat.VERSION_1_3);
-    assertEquals(4, cluster.settle().size());
-    cluster.start("d", LogFormat.NEWEST);
-    cluster.start("b", LogFormat.VERSION_1_3);
-    assertEquals(4, cluster.settle().size());
-    cluster.start("b", LogFormat.NEWEST);
-    assertEquals(List.of("a", "b", "c"), cluster.settle());
-  }
-
-  @Test
   void aSurplusLeaderIsDemotedByItsSuccessor() {
     Cluster cluster = new Cluster("d", "a", "b", "c");
     cluster.settle();
@@ -176,14 +160,6 @@ class VoterRulesTest {
     cluster.log.report("a", MemberStatus.LOW_DISK);
     cluster.settle();
     assertEquals(List.of("transfer to b", "demote d"), cluster.log.changes);
-  }
-
-  @Test
-  void aFourthNodeVotesWhileAnotherVoterRunsAnOlderRelease() {
-    Cluster cluster = new Cluster("a", "b", "c");
-    cluster.start("b", LogFormat.VERSION_1_3);
-    cluster.join("d");
-    assertEquals(4, cluster.settle().size());
   }
 
   @Test

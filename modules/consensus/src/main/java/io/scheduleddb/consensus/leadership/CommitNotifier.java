@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.leadership;
 
-import io.scheduleddb.api.log.LogFormat;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Otherwise they learn it after a [CommitDelay]. Does nothing on a follower. Thread-safe and
 /// non-blocking.
 public final class CommitNotifier {
-  private final FormatNegotiation formats;
   private final Map<String, Follower> followers = new ConcurrentHashMap<>();
 
   /// The sender of the log to one follower.
@@ -17,15 +15,6 @@ public final class CommitNotifier {
   public interface Follower {
     /// Sends the current commit index immediately, and every later one during `span`.
     void sendCommits(Duration span);
-  }
-
-  public CommitNotifier(FormatNegotiation formats) {
-    this.formats = formats;
-  }
-
-  /// Returns whether all members say when they wait. Releases before 1.3 don't.
-  public boolean mayDelay() {
-    return formats.used() >= LogFormat.VERSION_1_3;
   }
 
   public void add(String peer, Follower follower) {

@@ -1,7 +1,6 @@
 package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.api.log.Headroom;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import org.jspecify.annotations.Nullable;
@@ -10,26 +9,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param peer the member's peer ID
 /// @param usage see [Capacity#limitUsage]
-/// @param canStop whether it rejects requests while it gets no entries, unlike releases before 1.4
 record MemberDisk(
     String peer,
     boolean votes,
     boolean isCaughtUp,
-    boolean canStop,
     @Nullable String shortage,
     boolean isUnderPressure,
     Headroom headroom,
     double usage) {
   static MemberDisk ofLeader(String peer, Capacity own) {
     return new MemberDisk(
-        peer,
-        true,
-        true,
-        false,
-        own.shortage(),
-        own.isUnderPressure(),
-        own.headroom(),
-        own.limitUsage());
+        peer, true, true, own.shortage(), own.isUnderPressure(), own.headroom(), own.limitUsage());
   }
 
   static MemberDisk of(PulseResponse pulse, boolean votes, boolean isCaughtUp) {
@@ -37,7 +27,6 @@ record MemberDisk(
         pulse.peer(),
         votes,
         isCaughtUp,
-        pulse.reads() >= LogFormat.VERSION_1_4,
         pulse.shortage() == null ? null : "member " + pulse.peer() + ": " + pulse.shortage(),
         pulse.diskPressure(),
         pulse.headroom(),

@@ -117,7 +117,7 @@ public final class VoterCapacity implements Capacity {
 
   /// A stopped member continues only once it has some room for catching up.
   private boolean mustStop(MemberDisk disk) {
-    return disk.canStop()
+    return !disk.peer().equals(self)
         && (disk.isFull() || (isStopped(disk.peer()) && disk.headroom().bytesForStarts() < 0));
   }
 

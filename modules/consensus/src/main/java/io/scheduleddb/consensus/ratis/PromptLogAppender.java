@@ -74,7 +74,7 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
   /// heartbeat carries no log position, so the follower couldn't use the index.
   private boolean owesCommit() {
     return delay.isNew(getRaftLog().getLastCommittedIndex())
-        && (delay.isOver() || !commits.mayDelay())
+        && delay.isOver()
         && !hasPendingDataRequests()
         && !isStopped();
   }
@@ -140,7 +140,7 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
     long end = request.getPreviousLog().getIndex() + request.getEntriesCount();
     long commit = Math.min(request.getLeaderCommit(), end);
     // A follower that is catching up applies its entries as they arrive.
-    boolean mayDelay = request.getEntriesCount() > 0 && commit < end && commits.mayDelay();
+    boolean mayDelay = request.getEntriesCount() > 0 && commit < end;
     long sent = mayDelay ? delay.withEntries(commit) : commit;
     // If the message is lost, the next heartbeat repeats the index.
     delay.sent(sent, end);

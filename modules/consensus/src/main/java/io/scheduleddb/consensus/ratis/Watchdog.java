@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.ListenerSupport;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 
@@ -80,7 +79,6 @@ public final class Watchdog implements AutoCloseable {
       failure.fail(
           "Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
     }
-    ListenerSupport.finishStarting(division);
     otherChecks.run();
   }
 

@@ -22,13 +22,12 @@ class VoterCapacityTest {
   private final VoterCapacity capacity = new VoterCapacity("leader", () -> ownShortage);
 
   private static MemberDisk roomy(String peer, double usage) {
-    return new MemberDisk(peer, true, true, true, null, usage > 0.875, Headroom.UNUSED, usage);
+    return new MemberDisk(peer, true, true, null, usage > 0.875, Headroom.UNUSED, usage);
   }
 
   private static MemberDisk over(String peer, Headroom headroom) {
     return new MemberDisk(
         peer,
-        true,
         true,
         true,
         peer + ": " + (headroom.isSpent() ? Capacity.FULL : "over"),
@@ -42,7 +41,6 @@ class VoterCapacityTest {
         disk.peer(),
         true,
         false,
-        true,
         disk.shortage(),
         disk.isUnderPressure(),
         disk.headroom(),

@@ -37,25 +37,12 @@ public final class AppliedLog {
   /// Returns whether every command that is submitted from now on will be logged in a format that
   /// has `feature`.
   public boolean has(LogFeature feature) {
-    return feature.isIn(format);
+    return feature.isIn(Math.max(format, LogFormat.OLDEST_WRITTEN));
   }
 
   /// Returns whether all repeated polls from this log index on have been counted.
   public boolean countsPollsSince(long first) {
-    return has(LogFeature.COUNTED_POLLS) && formatSince <= first;
-  }
-
-  public boolean tracksHealth() {
-    return has(LogFeature.JOB_HEALTH);
-  }
-
-  public boolean checksReplay() {
-    return has(LogFeature.CHECKED_REPLAY);
-  }
-
-  /// Returns whether the last entry lacked `feature`. It is false until an entry has been applied.
-  public boolean isKnownToLack(LogFeature feature) {
-    return knowsFormat() && !has(feature);
+    return LogFeature.COUNTED_POLLS.isIn(format) && formatSince <= first;
   }
 
   /// Returns whether a command has been applied since this node started.

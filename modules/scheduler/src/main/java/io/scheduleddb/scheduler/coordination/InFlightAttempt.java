@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// @param host the key for the per-host limit
 /// @param bytes the size of the payload
 /// @param fence the value of the `Scheduled-Fence` header
-/// @param recordedFence the fence to store in the history, which differs from `fence` only before
-///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue
 /// @param queue the settings of its queue, or null
@@ -23,7 +21,6 @@ public record InFlightAttempt(
     String host,
     int bytes,
     long fence,
-    long recordedFence,
     long epoch,
     Duration waited,
     @Nullable Queue queue,

@@ -41,7 +41,7 @@ public record AttemptEvaluator(
         new Attempt(
             flight.entry().attempt(),
             call.node() == null ? context.options().node() : call.node(),
-            flight.recordedFence(),
+            flight.fence(),
             Duration.between(flight.entry().at(), result.startedAt()),
             result,
             flight.waited(),

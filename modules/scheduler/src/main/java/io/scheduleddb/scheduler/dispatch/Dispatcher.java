@@ -3,7 +3,6 @@ package io.scheduleddb.scheduler.dispatch;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
@@ -188,7 +187,7 @@ public final class Dispatcher {
       begin(now);
     }
     // After a restart, the format is known once the commands that `begin` sends are applied.
-    if (!context.fence().log().has(LogFeature.QUEUED_DURING_TAKEOVER)) {
+    if (!context.fence().log().knowsFormat()) {
       return null;
     }
     Instant wake = paused ? Instant.MAX : granter.step(now);

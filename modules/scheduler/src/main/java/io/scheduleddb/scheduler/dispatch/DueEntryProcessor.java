@@ -84,8 +84,7 @@ public final class DueEntryProcessor implements LeaderTask {
     this.context = context;
     this.slotReader = slotReader;
     this.calls = context.jobLocks().calls();
-    this.rules =
-        new DispatchRules(context.reader(), context.dueTimes(), calls, context.fence().log());
+    this.rules = new DispatchRules(context.reader(), context.dueTimes(), calls);
     this.tokens = new FenceTokens(context.fence().log(), context.commandSender());
     this.namespaces = new NamespaceLimiter(context.reader().namespaces());
     this.callLimiter = new CallLimiter(options, queues, namespaces);
@@ -250,7 +249,6 @@ public final class DueEntryProcessor implements LeaderTask {
             HostLimiter.host(job.spec().target()),
             DueQueue.bytes(job) + ExecutionInputs.bytes(context.reader().notes(), job, entry),
             token,
-            tokens.recorded(token, grant),
             epoch,
             cleared.waited(),
             cleared.queue(),

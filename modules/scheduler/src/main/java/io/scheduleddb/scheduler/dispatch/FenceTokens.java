@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.Grant;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -12,16 +11,13 @@ import io.scheduleddb.scheduler.leader.CommandSender;
 /// The index never decreases. A new leader starts calls only after logging its grant, which comes
 /// after every log entry that the previous leader has seen. A retry, the job's next execution and
 /// the next holder of a concurrency key all start after a log entry that ends the previous call, so
-/// their values are strictly higher. Release 1.0 sends the log index of the slot's grant instead.
-/// Both are log indexes, so values don't decrease even when leadership alternates between release
-/// 1.0 and a later release.
+/// their values are strictly higher.
 ///
 /// There is one case without such a log entry: repeating a call whose delegate was lost. If nothing
 /// has been logged since that call, this class logs a command that has no effect, and calls wait
 /// until it is applied.
 final class FenceTokens {
-  /// A slot that is never granted. The command that closes it has no effect, and every log format
-  /// supports that command.
+  /// A slot that is never granted. The command that closes it has no effect.
   private static final long NO_SLOT = -1;
 
   private final AppliedLog log;
@@ -40,12 +36,6 @@ final class FenceTokens {
 
   long next(Grant grant) {
     return Math.max(grant.fence(), log.index());
-  }
-
-  /// Returns the fence to store with an attempt. Before format 18, the log accepts only the grant's
-  /// fence.
-  long recorded(long token, Grant grant) {
-    return log.has(LogFeature.FENCE_PER_CALL) ? token : grant.fence();
   }
 
   void lost(InFlightAttempt flight) {

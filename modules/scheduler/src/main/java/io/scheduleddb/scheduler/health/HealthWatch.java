@@ -95,7 +95,7 @@ public final class HealthWatch implements LeaderTask {
       nextAt = now;
     }
     activeAt = now;
-    if (!now.isBefore(nextAt) && context.fence().log().tracksHealth()) {
+    if (!now.isBefore(nextAt)) {
       proceed(check == null ? newCheck(now, now) : check, now);
     }
     if (check == null && !slowChecks.isEmpty()) {
@@ -163,7 +163,6 @@ public final class HealthWatch implements LeaderTask {
   public Instant allowJump(Instant now, Instant target) {
     Instant stop = target;
     if (!target.isBefore(nextAt)
-        && context.fence().log().tracksHealth()
         && context.reader().deliveryState() instanceof DeliveryState.Active) {
       nextAt = check == null ? nextAt : now.plus(INTERVAL);
       abandonChecks();

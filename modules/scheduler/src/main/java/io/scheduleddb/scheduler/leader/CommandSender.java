@@ -16,7 +16,6 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.PauseCommand;
-import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
@@ -112,7 +111,7 @@ public final class CommandSender {
     boolean isQuiet = inFlight.incrementAndGet() <= QUIET_THRESHOLD;
     // The reply arrives through the inbox.
     var _ =
-        (isQuiet ? whenQuiet.apply(command) : PinnedCommands.submit(replicator, command))
+        (isQuiet ? whenQuiet.apply(command) : replicator.submit(command))
             .whenComplete((reply, failure) -> {
               inFlight.decrementAndGet();
               notificationsInFlight.addAndGet(-notifications(command));

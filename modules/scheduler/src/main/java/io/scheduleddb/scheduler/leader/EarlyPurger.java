@@ -175,8 +175,8 @@ public final class EarlyPurger implements LeaderTask {
     inFlight = null;
     if (batch.reply.isCompletedExceptionally()
         || !(batch.reply.join() instanceof Reply.Purged purged)) {
-      // The next round retries the window. Successes must not wait for the end of a rolling
-      // upgrade, during which only their command works.
+      // The next round retries the window. A stage whose command needs a newer log format must not
+      // hold up the others.
       if (round != null && isBeforeUpgrade(batch.reply)) {
         round.swept.add(batch.sweep.namespace);
       } else {

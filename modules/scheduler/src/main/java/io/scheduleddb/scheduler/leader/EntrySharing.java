@@ -5,7 +5,6 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
-import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
@@ -20,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /// execution with the poll that leases it, and the record of a successful call with the next
 /// command.
 public record EntrySharing(Replicator replicator, JobStore.Reader reader, StandbyPolls polls) {
-  /// Like [PinnedCommands#submit].
+  /// Like [Replicator#submit].
   public CompletableFuture<Reply> submit(Command command) {
     if (command instanceof ExecutionCommand.RecordAttempt record && mayDefer(record)) {
       return replicator.submitDeferred(record);
@@ -32,12 +31,12 @@ public record EntrySharing(Replicator replicator, JobStore.Reader reader, Standb
     if (job != null) {
       List<CompletableFuture<Reply>> reply = new ArrayList<>(1);
       replicator.together(() -> {
-        reply.add(PinnedCommands.submit(replicator, command));
+        reply.add(replicator.submit(command));
         polls.follow(job.spec(), replicator::submit);
       });
       return reply.getFirst();
     }
-    return PinnedCommands.submit(replicator, command);
+    return replicator.submit(command);
   }
 
   /// A failover would turn the unrecorded success of an at-most-once call into `unknown`.

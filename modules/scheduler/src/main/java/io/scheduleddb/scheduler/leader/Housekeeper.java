@@ -45,18 +45,13 @@ public final class Housekeeper implements LeaderTask {
     replicateSettings();
   }
 
-  /// Replicates the version of the time zone data and the default notification settings. The log
-  /// refuses these commands until all nodes support them, so they are sent periodically.
+  /// Replicates the version of the time zone data and the default notification settings. They are
+  /// sent periodically, because a command can be lost.
   private void replicateSettings() {
     context.commandSender().sendOnce(new CalendarCommand.NoteZoneData(ZoneData.VERSION));
     JobNotifications defaults = context.options().defaults().notifications().defaults();
     JobNotifications stored = context.reader().notifications().defaults();
     if (!stored.equals(defaults)) {
-      // A rolling upgrade may not allow overdue_after yet, which must not hold up the rest.
-      JobNotifications rest = defaults.withoutOverdueAfter();
-      if (stored.overdueAfter() == null && !rest.equals(defaults) && !rest.equals(stored)) {
-        context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(rest));
-      }
       context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(defaults));
     }
     replicateAuditMode();
@@ -69,11 +64,6 @@ public final class Housekeeper implements LeaderTask {
     boolean isLarge = bytes > capacity.limitBytes() * AUDIT_SHARE;
     AuditMode mode = context.options().auditSummaries().mode(settings.firstRelease(), isLarge);
     if (mode != settings.mode()) {
-      // A rolling upgrade may not allow the extended mode yet, which must not hold up the rest.
-      AuditMode ofCreates = AuditMode.of(true, isLarge);
-      if (mode.isExtended() && !settings.mode().isExtended() && ofCreates != settings.mode()) {
-        context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(ofCreates));
-      }
       context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(mode));
       if (isLarge && mode != AuditMode.DETAILED) {
         Event.of("audit-summarized")

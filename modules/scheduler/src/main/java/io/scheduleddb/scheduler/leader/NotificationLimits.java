@@ -10,7 +10,6 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,7 +27,6 @@ final class NotificationLimits {
   static final Duration OVERFLOW_INTERVAL = Duration.ofSeconds(10);
 
   private final JobStore.Reader reader;
-  private final AppliedLog log;
   private final Capacity capacity;
   private final long jobLimit;
   private final Map<NamespaceName, Instant> refusedAt = new HashMap<>();
@@ -40,8 +38,7 @@ final class NotificationLimits {
   private final Map<NamespaceName, List<Job>> overflowJobs = new HashMap<>();
   private long sentJobs;
 
-  NotificationLimits(JobStore.Reader reader, AppliedLog log, Capacity capacity, long jobLimit) {
-    this.log = log;
+  NotificationLimits(JobStore.Reader reader, Capacity capacity, long jobLimit) {
     this.reader = reader;
     this.capacity = capacity;
     this.jobLimit = jobLimit;
@@ -94,16 +91,12 @@ final class NotificationLimits {
     if (overflowedAt.containsKey(name) && !place.isRecurringAlert()) {
       return null;
     }
-    List<JobId> ids =
-        log.tracksHealth()
-            ? Notification.overflowJobs(name)
-            : List.of(Notification.overflowJob(name));
-    // A new leader may not know the cluster's log format yet, so it looks at all IDs.
+    List<JobId> ids = Notification.overflowJobs(name);
     List<Job> unfinished =
         overflowJobs.computeIfAbsent(
             name,
             _ ->
-                Notification.overflowJobs(name).stream()
+                ids.stream()
                     .flatMap(id -> Stream.ofNullable(reader.job(id)))
                     .filter(job -> !job.status().isFinal())
                     .toList());

@@ -107,8 +107,7 @@ public final class NotificationSender implements LeaderTask {
     this.jobs =
         new NotificationJobFactory(
             reader, context.jobLocks(), NotificationOrigin.of(this.options), null);
-    this.limits =
-        new NotificationLimits(reader, context.fence().log(), capacity, options.jobLimit());
+    this.limits = new NotificationLimits(reader, capacity, options.jobLimit());
   }
 
   @Override

@@ -19,7 +19,6 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -43,20 +42,17 @@ public final class DispatchRules {
   private final OverlapRules overlaps;
   private final OneTimeOverlapRules oneTimeOverlaps;
   private final InFlightCalls calls;
-  private final AppliedLog log;
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
   private Instant outageEnd = Instant.EPOCH;
 
-  public DispatchRules(
-      JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
+  public DispatchRules(JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
     this.reader = reader;
     this.calls = calls;
-    this.log = log;
     this.dueTimes = dueTimes;
     this.misfires = new MisfireRules(dueTimes);
     this.overlaps = new OverlapRules(reader, dueTimes, calls);
-    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, calls, log);
+    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, calls);
   }
 
   /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so they
@@ -184,9 +180,7 @@ public final class DispatchRules {
       return new DispatchDecision.Hold();
     }
     if (job.nextDue() != null && overlaps.isReplaced(entry, job, now) && newestMayReplace(job)) {
-      return OverlapRules.failsAtNextTime(entry, job)
-              && !reader.leases().isSuspended(entry)
-              && log.tracksHealth()
+      return OverlapRules.failsAtNextTime(entry, job) && !reader.leases().isSuspended(entry)
           ? skip(job, entry, Outcome.FAILED, StoredReason.RETRIES_ENDED.text())
           : skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }

@@ -10,10 +10,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Any number of executions of a one-time job can therefore wait. They are parked in the replicated
 /// state (`OneTimeOverlapTransitions`), where neither a failover nor a misfire policy can drop
 /// them. `skip`, the default, has no effect.
-public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, AppliedLog log) {
+public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
   static final Duration POLL = Duration.ofMillis(100);
 
@@ -55,10 +53,9 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
         .regular().stream().filter(other -> !other.due().equals(entry.due()));
   }
 
-  /// Returns whether these rules apply to `job`. They require log format 18, because older nodes
-  /// would never start a parked execution of a one-time job.
+  /// Returns whether these rules apply to `job`.
   boolean applyTo(Job job) {
-    return isExclusive(job) && log.has(LogFeature.ONE_TIME_OVERLAP);
+    return isExclusive(job);
   }
 
   /// Decides on the first attempt of an execution that is due.

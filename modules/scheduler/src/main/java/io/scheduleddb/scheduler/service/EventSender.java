@@ -57,7 +57,7 @@ record EventSender(
         }
         Instant current = recipient();
         if (current.equals(execution)) {
-          // During a rolling upgrade, a job that waits for predecessors keeps no events.
+          // Before log format 21, a job that waits for predecessors keeps no events.
           throw isMissing ? withoutExecution(Reason.NOT_YET) : refusal;
         }
         execution = current;

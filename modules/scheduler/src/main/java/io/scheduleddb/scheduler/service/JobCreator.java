@@ -105,14 +105,9 @@ final class JobCreator {
     return Objects.requireNonNull(reply.get()).whenComplete((_, _) -> repeating.decrementAndGet());
   }
 
-  /// Completes with whether there is room now. There is none during a rolling upgrade.
+  /// Completes with whether there is room now. 
   private static CompletableFuture<Boolean> hasMadeRoom(CompletableFuture<Reply> reply) {
-    return reply
-        .thenApply(Reply.Done.class::isInstance)
-        .exceptionallyCompose(failure ->
-            matches(failure, problem -> problem.kind() == Problem.Kind.NOT_UPGRADED)
-                ? CompletableFuture.completedFuture(false)
-                : CompletableFuture.failedFuture(failure));
+    return reply.thenApply(Reply.Done.class::isInstance);
   }
 
   /// Returns whether a job may have overtaken a predecessor from its batch that is being repeated.

@@ -2,12 +2,10 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.service.JobService.Backlog;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.notification.OpenState;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -18,19 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// Reports whether jobs are healthy and on time, from this node's store and dispatcher.
 public final class JobMonitor {
   private final JobStore.Reader reader;
-  private final AppliedLog log;
   private final Supplier<Telemetry.Vitals> vitals;
   private final BacklogCounter backlog;
   private final CachedValue<Map<JobHealth.Reason, Long>> unhealthyCounts;
 
   public JobMonitor(
-      JobStore.Reader reader,
-      Slots slots,
-      InstantSource clock,
-      AppliedLog log,
-      Supplier<Telemetry.Vitals> vitals) {
+      JobStore.Reader reader, Slots slots, InstantSource clock, Supplier<Telemetry.Vitals> vitals) {
     this.reader = reader;
-    this.log = log;
     this.vitals = vitals;
     this.backlog = new BacklogCounter(reader, slots, clock);
     this.unhealthyCounts =
@@ -39,7 +31,7 @@ public final class JobMonitor {
   }
 
   @Nullable JobHealth health(Job job) {
-    return log.isKnownToLack(LogFeature.JOB_HEALTH) ? null : OpenState.currentHealth(job, reader);
+    return OpenState.currentHealth(job, reader);
   }
 
   Map<JobHealth.Reason, Long> unhealthyCounts() {

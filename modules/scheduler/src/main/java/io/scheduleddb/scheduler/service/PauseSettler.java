@@ -25,7 +25,7 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
   void settle(JobId id, Precondition expected, Instant until) {
     for (int parts = 0; parts < MAX_COMMANDS; parts++) {
       PauseCommand.PassPause pass = part(commandClient.reader().job(id), until);
-      if (pass == null || !submit(id, expected, pass)) {
+      if (pass == null || !(commandClient.submit(id, expected, pass) instanceof Reply.Done)) {
         return;
       }
     }
@@ -60,18 +60,5 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
     // The schedule has no later instant. Leave the last one unrecorded, as the job's next due time.
     List<Instant> before = span.dues().subList(0, span.dues().size() - 1);
     return before.isEmpty() ? null : new PauseCommand.PassPause(job.id(), before, last);
-  }
-
-  /// Submits a command and returns whether it was applied. Returns false during a rolling upgrade,
-  /// while older nodes don't support the command; the missed executions then aren't recorded.
-  private boolean submit(JobId id, Precondition expected, PauseCommand.PassPause pass) {
-    try {
-      return commandClient.submit(id, expected, pass) instanceof Reply.Done;
-    } catch (ProblemException refusal) {
-      if (refusal.problem().kind() == Problem.Kind.NOT_UPGRADED) {
-        return false;
-      }
-      throw refusal;
-    }
   }
 }

@@ -34,8 +34,12 @@ record ReplaceCommandFactory(
   private static final Duration RETRY_REACH =
       DeliveryFence.CLOCKS_APART.multipliedBy(ReplicatedJobService.MAX_TRIES - 1);
 
-  /// Returns the command of [#replacement], with the rules for declarations.
-  JobCommand.ReplaceJob declaration(
+  /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
+  ///
+  /// @param from the last instant at which the old schedule applies
+  /// @param trace the span of the request
+  /// @throws ProblemException if a field is invalid
+  JobCommand.ReplaceJob replacement(
       JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
     JobSpec spec = spec(draft, stored, from);
     if (new EndedDeclarations(dueTimes, reader, retention).hasEnded(draft, spec, stored, from)) {
@@ -49,16 +53,6 @@ record ReplaceCommandFactory(
             stored == null && draft.isDeclaration()
                 ? DeclarationState.DECLARED
                 : DeclarationState.NONE);
-  }
-
-  /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
-  ///
-  /// @param from the last instant at which the old schedule applies
-  /// @param trace the span of the request
-  /// @throws ProblemException if a field is invalid
-  JobCommand.ReplaceJob replacement(
-      JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
-    return command(draft, spec(draft, stored, from), stored, from, trace);
   }
 
   private JobSpec spec(JobDraft draft, @Nullable Job stored, Instant from) {

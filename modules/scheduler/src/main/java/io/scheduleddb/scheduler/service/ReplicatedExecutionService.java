@@ -23,7 +23,6 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -40,7 +39,6 @@ import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.api.store.StatisticsRange;
 import io.scheduleddb.scheduler.config.Slots;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.DueTimes;
@@ -70,7 +68,6 @@ public record ReplicatedExecutionService(
     JobLocks jobLocks,
     ExecutionWaiters waiters,
     TestCallSender testCalls,
-    AppliedLog log,
     DueTimes dueTimes,
     AttemptTraces traces,
     InstantSource clock)
@@ -129,8 +126,7 @@ public record ReplicatedExecutionService(
 
   @Override
   public ExecutionProgress.@Nullable Suspended sleep(Job job) {
-    // A client may send a job back to a node of release 1.2, which would reject the fields.
-    if (!(job.spec().target() instanceof Target.Worker) || log.isKnownToLack(LogFeature.PASSES)) {
+    if (!(job.spec().target() instanceof Target.Worker)) {
       return null;
     }
     // A job has one `waiting_for`, and a held retry takes precedence.

@@ -20,7 +20,6 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -134,7 +133,7 @@ public final class ReplicatedJobService implements JobService {
     List<JobDraft> drafts = List.of(draft);
     Command sent = dueTimes.withCalendarCheck(index, create.spec(), create);
     return creator
-        .create(drafts, commandClient.storing(drafts).proposal(create, sent))
+        .create(drafts, commandClient.proposal(create, sent))
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
 
@@ -193,7 +192,7 @@ public final class ReplicatedJobService implements JobService {
     for (JobCommand.CreateJob create : creates) {
       sent = dueTimes.withCalendarCheck(index, create.spec(), sent);
     }
-    var proposal = commandClient.storing(drafts).proposal(all, sent);
+    var proposal = commandClient.proposal(all, sent);
     return CommandClient.await(creator.create(drafts, proposal)::join).jobs();
   }
 
@@ -447,29 +446,12 @@ public final class ReplicatedJobService implements JobService {
       pauseSettler.settle(replace.id(), pinned, from);
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
-    try {
-      return submit(
-          draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, needsRoom);
-    } catch (ProblemException refusal) {
-      if ((debounced == null && key == null && replace.declaration() == DeclarationState.NONE)
-          || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
-        throw refusal;
-      }
-      // Older nodes accept this request too, but can't debounce it, or record its key or
-      // declaration.
-      return submit(
-          draft,
-          replaceCommands.replacement(draft, stored, from, CommandClient.trace()),
-          pinned,
-          index,
-          stored == null);
-    }
+    return submit(
+        draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, needsRoom);
   }
 
   private JobCommand.ReplaceJob replacement(JobDraft draft, @Nullable Job stored, Instant from) {
-    return checks.isKnownToLack(LogFeature.DECLARATION_MARKERS)
-        ? replaceCommands.replacement(draft, stored, from, CommandClient.trace())
-        : replaceCommands.declaration(draft, stored, from, CommandClient.trace());
+    return replaceCommands.replacement(draft, stored, from, CommandClient.trace());
   }
 
   private Reply submit(
@@ -481,9 +463,7 @@ public final class ReplicatedJobService implements JobService {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     List<JobDraft> drafts = List.of(draft);
     var proposal =
-        commandClient
-            .storing(drafts)
-            .proposal(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+        commandClient.proposal(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
     return CommandClient.await(
         (needsRoom ? creator.create(drafts, proposal) : proposal.get())::join);
   }

@@ -21,7 +21,6 @@ import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.WriteBudget;
@@ -31,7 +30,6 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
@@ -59,7 +57,6 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final LeaseTokens tokens;
   private final StandbyPolls polls;
   private final WorkSignal signal;
-  private final AppliedLog log;
   private final LeaseReporter reporter;
   private final RetryRules retries;
 
@@ -73,7 +70,6 @@ public final class ReplicatedLeaseService implements LeaseService {
     this.tokens = reporter.tokens();
     this.polls = polls;
     this.signal = signal;
-    this.log = reporter.log();
     this.reporter = reporter;
     this.retries = reporter.retries().retries();
 
@@ -99,7 +95,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     // The first ordinary poll creates the key.
     boolean hasKey = tokens.hasKey();
     return polls.add(
-        loggable(request), () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
+        request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
   }
 
   @Override
@@ -116,14 +112,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       commandClient.submit(LeaseTokens.newKey());
       Invariant.check(tokens.hasKey(), "the key was applied", node);
     }
-    return granted(
-        request, commandClient.submit(new LeaseCommand.TakeLeases(loggable(request), node)));
-  }
-
-  private LeaseRequest loggable(LeaseRequest request) {
-    return request.prefetch() == 0 || log.has(LogFeature.PREFETCH)
-        ? request
-        : request.withPrefetch(0);
+    return granted(request, commandClient.submit(new LeaseCommand.TakeLeases(request, node)));
   }
 
   private List<GrantedLease> granted(LeaseRequest request, Reply.LeasesTaken reply) {
@@ -168,8 +157,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private boolean leasesOrJoinsLine(String queue) {
     LeaseLimits limits = limits(queue);
     Instant now = signal.notBeforeSignal(clock.instant());
-    return limits.allowed(now) > 0
-        || (limits.joinsLine(now) && log.has(LogFeature.QUEUES_TAKE_TURNS));
+    return limits.allowed(now) > 0 || limits.joinsLine(now);
   }
 
   private LeaseLimits limits(String queue) {
@@ -206,11 +194,8 @@ public final class ReplicatedLeaseService implements LeaseService {
         lease.timing().terms(),
         inputs.after(),
         reporter.traces().context(job, lease.id()),
-        log.has(LogFeature.EXECUTION_PHASES)
-            ? ShutdownReturns.left(reader.notes(), job.spec(), lease)
-            : 0,
-        log.has(LogFeature.ATTEMPT_OUTPUT),
-        isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
+        ShutdownReturns.left(reader.notes(), job.spec(), lease),
+        isResumable ? steps(taken, job) : null,
         entry != null && retries.isLastAttempt(job.spec(), entry, leasedAt),
         entry == null ? 0 : retries.failuresWith(entry, leasedAt) - 1,
         job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE,
@@ -241,9 +226,6 @@ public final class ReplicatedLeaseService implements LeaseService {
             ? StepRecords.of(reader.notes(), job.number(), taken.lease().due())
             : null;
     StepList list = records == null ? StepList.EMPTY : records.list();
-    if (!log.has(LogFeature.CONCURRENT_WAITS)) {
-      return list;
-    }
     StoredLease lease = taken.lease();
     StepList.Replay replay =
         new StepList.Replay(
@@ -251,8 +233,7 @@ public final class ReplicatedLeaseService implements LeaseService {
             lease.attempt() == 1
                 ? null
                 : reader.notes().note(lease.job(), lease.due(), ExecutionNote.FAILED_STEP));
-    return list.forLease(
-        records == null ? 0 : records.state().lastOrder(), log.checksReplay() ? replay : null);
+    return list.forLease(records == null ? 0 : records.state().lastOrder(), replay);
   }
 
   @Override

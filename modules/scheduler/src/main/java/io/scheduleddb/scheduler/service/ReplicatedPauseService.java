@@ -8,7 +8,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -53,36 +52,22 @@ public record ReplicatedPauseService(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Job job = commandClient.job(id);
-    long index = dueTimes.index();
-    Instant next = nextOnResume(job);
-    try {
-      PauseCommand.EndPause end = new PauseCommand.EndPause(id, null, misfire, reason);
-      return commandClient.job(commandClient.submit(id, expected.pinnedTo(job), end));
-    } catch (ProblemException refusal) {
-      boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
-      if (upgrading && misfire == null && next != null) {
-        PauseCommand.ResumeJob resume = new PauseCommand.ResumeJob(id, next);
-        Command sent = CommandClient.given(id, expected, resume);
-        return commandClient.job(
-            commandClient.submitAs(resume, dueTimes.withCalendarCheck(index, job.spec(), sent)));
-      }
-      throw refusal;
-    }
+    requireResumable(job);
+    PauseCommand.EndPause end = new PauseCommand.EndPause(id, null, misfire, reason);
+    return commandClient.job(commandClient.submit(id, expected.pinnedTo(job), end));
   }
 
-  /// Returns the next scheduled time of a job that resumes now.
-  ///
-  /// @throws ProblemException if the job isn't paused, or if its time zone is unknown, which would
-  ///   pause it again at once
-  private @Nullable Instant nextOnResume(Job job) {
+  /// Throws if the job isn't paused, or if its time zone is unknown, which would pause it again at
+  /// once.
+  private void requireResumable(Job job) {
     if (job.status() != JobStatus.PAUSED) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
           "job \"" + job.id() + "\" is " + job.status().text() + ", not paused");
     }
-    return job.spec().schedule() instanceof Schedule.Once once
-        ? once.due()
-        : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
+    if (!(job.spec().schedule() instanceof Schedule.Once)) {
+      var _ = UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
+    }
   }
 
   @Override
@@ -92,7 +77,7 @@ public record ReplicatedPauseService(
 
   @Override
   public void previewResume(Job job) {
-    var _ = nextOnResume(job);
+    requireResumable(job);
   }
 
   @Override

@@ -1,8 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LeaseCommand;
@@ -78,15 +76,7 @@ public final class ReplicatedQueueService implements QueueService {
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected) {
     check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    try {
-      return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null, expected));
-    } catch (ProblemException refusal) {
-      if (expected == null || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
-        throw refusal;
-      }
-      // Older nodes can't compare the settings.
-      return put(queue, paused, null);
-    }
+    return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null, expected));
   }
 
   @Override

@@ -59,18 +59,7 @@ public record ReplicatedSecretService(
             .toList();
     var unchanged =
         new CredentialCommand.PutSecret.Unchanged(stored.values().getFirst().text(), previous);
-    try {
-      return submit(new CredentialCommand.PutSecret(name, sealed, now, unchanged));
-    } catch (ProblemException e) {
-      if (e.problem().kind() != Problem.Kind.NOT_UPGRADED) {
-        throw e;
-      }
-      // Until all nodes are upgraded, the only way to store the value again is a rotation, which
-      // drops the older values. If any of those are still valid, leave the secret unchanged.
-      return previous.isEmpty()
-          ? submit(new CredentialCommand.PutSecret(name, sealed, now))
-          : new Reply.SecretStored(stored, false);
-    }
+    return submit(new CredentialCommand.PutSecret(name, sealed, now, unchanged));
   }
 
   /// Encrypts a value with the newest key, so that the operator can retire the old key.

@@ -6,7 +6,6 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.LeaseCommand;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.telemetry.AttemptTrace.LeaseEnd;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;
@@ -52,8 +51,7 @@ final class ReportDiagnostics {
     }
     return report.with(
         new AttemptDiagnostics(
-            job == null ? null : traces.id(job, id.due(), id.attempt()),
-            traces.log().has(LogFeature.PASSES) ? failedStep : null));
+            job == null ? null : traces.id(job, id.due(), id.attempt()), failedStep));
   }
 
   private @Nullable Job job(LeaseId id) {

@@ -11,7 +11,6 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the values of reported steps outside the state machine.
-record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
+record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
   /// An estimate of a step or wait in a command or response, without its value.
   private static final int STEP_BYTES = 512;
 
@@ -49,11 +48,6 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
 
   /// Returns why a report isn't logged, or null. Unlike other reports, a step adds data.
   @Nullable Problem obstacle(LeaseReport report, Capacity capacity) {
-    if ((!report.marks().isEmpty() || repeatsEvent(report.action())) && !log.checksReplay()) {
-      return Problem.of(
-          Problem.Kind.UNAVAILABLE,
-          "marks and repeated waits for an event need release 1.4 on all nodes of the cluster");
-    }
     if (!(report.action() instanceof LeaseReport.SaveStep step)) {
       return null;
     }
@@ -69,17 +63,6 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
     return shortage != null && capacity.headroom().isSpent()
         ? Problem.of(Problem.Kind.CAPACITY, shortage)
         : null;
-  }
-
-  private static boolean repeatsEvent(LeaseReport.Action action) {
-    List<LeaseReport.Wait> waits =
-        switch (action) {
-          case LeaseReport.BeginWaits begin -> begin.waits();
-          case LeaseReport.Suspend suspend -> suspend.waits();
-          default -> List.of();
-        };
-    return waits.stream()
-        .anyMatch(wait -> wait instanceof LeaseReport.AwaitEvent && StepNames.use(wait.name()) > 1);
   }
 
   /// Adds the stored values, and the waits that have ended, to the results of steps and waits.
@@ -131,8 +114,7 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
   }
 
   private @Nullable Boolean isBudgetReset(LeaseReport report) {
-    LeaseId lease =
-        report.after() != null && log.checksReplay() ? tokens.verify(report.token()) : null;
+    LeaseId lease = report.after() != null ? tokens.verify(report.token()) : null;
     if (lease == null) {
       return null;
     }

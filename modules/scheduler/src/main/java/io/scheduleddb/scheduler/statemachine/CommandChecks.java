@@ -48,11 +48,6 @@ public final class CommandChecks {
     this.clock = clock;
   }
 
-  /// Returns whether a command that needs this feature is certain to be refused.
-  public boolean isKnownToLack(LogFeature feature) {
-    return log.isKnownToLack(feature);
-  }
-
   /// The context that a command would have if it were the next in the log.
   ///
   /// @param missed the scheduled times that the request records before its command
@@ -66,7 +61,7 @@ public final class CommandChecks {
       implements ReadContext {
     @Override
     public boolean has(LogFeature feature) {
-      return !log.isKnownToLack(feature);
+      return log.has(feature);
     }
 
     @Override

@@ -6,19 +6,16 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.AttemptTrace;
 import io.scheduleddb.api.telemetry.Tracing;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the traces of attempts. It reads nothing while tracing is disabled. Thread-safe.
-public record AttemptTraces(
-    Tracing tracing, JobStore.Reader reader, AppliedLog log, UnsampledLeases unsampled) {
-  public AttemptTraces(Tracing tracing, JobStore.Reader reader, AppliedLog log) {
-    this(tracing, reader, log, new UnsampledLeases());
+public record AttemptTraces(Tracing tracing, JobStore.Reader reader, UnsampledLeases unsampled) {
+  public AttemptTraces(Tracing tracing, JobStore.Reader reader) {
+    this(tracing, reader, new UnsampledLeases());
   }
 
   /// Starts the span of a call.
@@ -27,10 +24,10 @@ public record AttemptTraces(
     return tracing.sending(job, entry, fence, granting, trigger(job, entry.due()));
   }
 
-  /// Returns the ID to store with an attempt, or null if it isn't sampled or a node can't store it.
+  /// Returns the ID to store with an attempt, or null if it isn't sampled.
   public @Nullable String id(Job job, Instant due, int attempt) {
     AttemptTrace trace = of(job, due, attempt);
-    return trace != null && log.has(LogFeature.PASSES) ? trace.id() : null;
+    return trace == null ? null : trace.id();
   }
 
   /// Returns the span of a lease, or null if tracing is disabled.

@@ -17,15 +17,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /// Decides whether a test fails if a use site of a gate is forced on. Works only in an
 /// [InstrumentingLoader].
 public final class GateDetector implements Predicate<String> {
-  /// The tests of the gates outside the state machine, of limits too high for a compact log, and of
-  /// defects that no released log contains.
+  /// The tests of limits too high for a compact log, and of defects that no released log contains.
   private static final List<String> TESTS =
       List.of(
-          "FenceHeaderTest#fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade",
-          "OneTimeOverlapTest#thePolicyTakesEffectOnlyAfterARollingUpgrade",
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
-          "WorkerAvailabilityTest#aLeaseOffersReturnsOnlyAfterARollingUpgrade",
-          "WorkerAvailabilityTest#outputAndStepsAreOfferedOnlyAfterARollingUpgrade",
           "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
           "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
           "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",
@@ -33,7 +28,6 @@ public final class GateDetector implements Predicate<String> {
           "QueueOrderTest#anUnknownHandlerBlocksItsKeyDuringARollingUpgrade",
           "CrashingJobsTest#retriesShareAWorkerDuringARollingUpgrade",
           "ExpiringRetriesTest#aQueuedRetryIsKeptDuringARollingUpgrade",
-          "PrefetchTest#nothingIsLeasedAheadDuringARollingUpgrade",
           "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
           "UpgradedWaitsTest#aSleepOfRelease12ContinuesWithOrdersAndEvents",
           "SnoozedKeyTest#aSnoozeKeepsItsKeyDuringARollingUpgrade",
@@ -51,17 +45,14 @@ public final class GateDetector implements Predicate<String> {
           "ResumableRulesUpgradeTest#aDefaultTimeoutIsFixedAndARunningParentKeepsItsChildren",
           "ResumableRulesUpgradeTest#aRestartHidesTheEarlierChildrenFromACancellationButNotFromABulkRedelivery",
           "LongCancellationTest#aChildIsLeasedDuringARollingUpgrade",
-          "WorkerTakeoverTest#aJobWaitsForItsGrantDuringARollingUpgrade",
           "BacklogTurnsTest#sleepsEndInOneOrderDuringARollingUpgrade",
           "BacklogTurnsTest#dependentsAreUnblockedInOneOrderDuringARollingUpgrade",
           "BacklogTurnsTest#aResumeEndsAllHoldsAtOnceDuringARollingUpgrade",
-          "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
-          "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
+          "DiagnosticsUpgradeTest#aReplacementStoresNoTraceInFormat19",
           "HealthWatchTest#anOlderRunRecoversAJobDuringARollingUpgrade",
           "HealthWatchTest#aWaitingDependentIsOverdueOnlyAfterARollingUpgrade",
           "HealthWatchTest#aSkippedDependentIsOverdueOnlyAfterARollingUpgrade",
-          "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
-          "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
+          "Format21UpgradeTest#anyStepResetsTheBudgetInFormat20",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
           "RepeatedRetryTest#anEndedSleepIsRecordedOnlyAfterARollingUpgrade",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",

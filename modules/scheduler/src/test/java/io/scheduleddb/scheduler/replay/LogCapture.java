@@ -62,7 +62,8 @@ public final class LogCapture {
     // A real leader rejects the commands that its format lacks. The simulated log doesn't.
     List<Command> commands =
         entry.commands().stream()
-            .filter(command -> LogFormat.of(command) <= entry.format())
+            .filter(command ->
+                LogFormat.of(command) <= Math.max(entry.format(), LogFormat.OLDEST_WRITTEN))
             .toList();
     RecordedLog.Step step =
         RecordedLog.Step.of(new LogEntry(entry.position(), entry.time(), commands, entry.format()));

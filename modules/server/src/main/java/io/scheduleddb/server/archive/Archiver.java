@@ -105,11 +105,8 @@ public final class Archiver {
         // Retrying can't help, whereas a restart reads a rotated key.
         throw CommandFailedException.refused("the cluster refused the archiver", e.problem());
       }
-      isReachable = kind == Problem.Kind.NOT_FOUND;
-      warn(
-          isReachable
-              ? "the nodes don't serve their log, which needs release 1.4; only base backups are taken"
-              : e.problem().detail());
+      isReachable = false;
+      warn(e.problem().detail());
     } catch (PeerLinkException | IOException | UncheckedIOException | CommandFailedException e) {
       isReachable = !(e instanceof PeerLinkException);
       warn(describe(e));

@@ -78,11 +78,9 @@ class NotificationSettingsTest {
   }
 
   @Test
-  void theOtherDefaultsCanBeReplicatedWithoutTheOverdueLimit() {
+  void theOverdueLimitCanBeNone() {
     String url = "--on-failure-url=" + URL;
     String limit = "--on-failure-overdue-after=none";
     assertEquals(NotificationRule.NEVER_OVERDUE, read(url, limit).overdueAfter());
-    assertEquals(read(url), read(url, limit).withoutOverdueAfter());
-    assertEquals(read(), read(limit).withoutOverdueAfter());
   }
 }

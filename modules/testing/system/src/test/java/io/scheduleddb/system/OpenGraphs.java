@@ -2,7 +2,7 @@ package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ record OpenGraphs(Map<String, String> tokens, @Nullable OpenWaits waits) {
     manual.post("/jobs/" + manual.queue() + "-root/trigger", "{}");
     return new OpenGraphs(
         Map.of(once.queue(), runHalf(once), manual.queue(), runHalf(manual)),
-        LogFeature.STEPS.isIn(release.logFormat()) ? OpenWaits.begin(node, name + "-waits") : null);
+        release.logFormat() >= LogFormat.VERSION_1_2 ? OpenWaits.begin(node, name + "-waits") : null);
   }
 
   private static void createDependents(RestWorker worker) throws Exception {

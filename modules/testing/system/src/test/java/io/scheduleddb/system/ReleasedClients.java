@@ -3,7 +3,8 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.PostgresServer;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -98,7 +99,7 @@ final class ReleasedClients implements AutoCloseable {
           "old-python",
           List.of("env", "PYTHONPATH=" + release.pythonSdk(), "python3", "-u", program));
     }
-    if (!LogFeature.STEPS.isIn(release.logFormat())) {
+    if (release.logFormat() < LogFormat.VERSION_1_2) {
       lateQueues.addAll(List.of("old-worker-late", "old-typescript-late"));
     }
     // The old outbox must be the one that creates the table.

@@ -45,9 +45,7 @@ public record LeaseWriter(JobService jobs) {
     if (lease.isAtMostOnce()) {
       out.name("at_most_once").bool(true);
     }
-    if (lease.acceptsOutput()) {
-      out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
-    }
+    out.name("max_log_bytes").number(AttemptOutput.MAX_TEXT_BYTES);
     if (lease.steps() != null) {
       StepWriter.write(lease.steps(), out);
     }

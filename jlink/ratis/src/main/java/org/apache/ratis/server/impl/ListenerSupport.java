@@ -1,13 +1,11 @@
 package org.apache.ratis.server.impl;
 
-import java.lang.reflect.Method;
 import org.apache.ratis.internal.PrivateFields;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.util.LifeCycle;
 
 /// Lets a running node change between voter and listener. This class is part of Scheduled-DB, and
 /// is in Ratis' package because Ratis has no API for that.
@@ -69,28 +67,5 @@ public final class ListenerSupport {
     if (leader.getRaftConf().getPeer(follower.getId(), RaftPeerRole.LISTENER) != null) {
       ((FollowerInfoImpl) follower).catchUp();
     }
-  }
-
-  /// Finishes starting an added listener, because a leader before 1.4 never marks it as caught up.
-  public static void finishStarting(RaftServer.Division division) {
-    if (!isStartingListener(division)) {
-      return;
-    }
-    try {
-      Method start = RaftServerImpl.class.getDeclaredMethod("startAsPeer", RaftPeerRole.class);
-      start.setAccessible(true);
-      synchronized (division) {
-        if (isStartingListener(division)) {
-          start.invoke(division, RaftPeerRole.FOLLOWER);
-        }
-      }
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot finish starting as a listener", e);
-    }
-  }
-
-  private static boolean isStartingListener(RaftServer.Division division) {
-    return division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
-        && division.getInfo().isListener();
   }
 }

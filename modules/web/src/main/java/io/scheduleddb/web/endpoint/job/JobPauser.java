@@ -1,7 +1,5 @@
 package io.scheduleddb.web.endpoint.job;
 
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -18,32 +16,19 @@ final class JobPauser {
   private final NodeServices node;
   private final boolean holdsRetries;
   private volatile boolean hasPendingRetry;
-  private volatile boolean isUpgrading;
 
   JobPauser(NodeServices node, boolean holdsRetries) {
     this.node = node;
     this.holdsRetries = holdsRetries;
   }
 
-  /// Pauses a job. A pause is often urgent, so it also succeeds if the cluster can't hold retries
-  /// yet.
   Job pause(
       JobId id,
       @Nullable Instant until,
       @Nullable Misfire misfire,
       @Nullable String reason,
       Precondition expected) {
-    if (holdsRetries && !isUpgrading) {
-      try {
-        return node.pauses().pause(id, until, misfire, true, reason, expected);
-      } catch (ProblemException refusal) {
-        if (refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
-          throw refusal;
-        }
-        isUpgrading = true;
-      }
-    }
-    Job job = node.pauses().pause(id, until, misfire, reason, expected);
+    Job job = node.pauses().pause(id, until, misfire, holdsRetries, reason, expected);
     review(job);
     return job;
   }
@@ -57,10 +42,6 @@ final class JobPauser {
   }
 
   List<String> warnings() {
-    if (isUpgrading) {
-      return List.of(
-          "retries continue during this pause, because not all nodes support hold_retries yet; repeat the pause after the upgrade");
-    }
     return hasPendingRetry
         ? List.of(
             "a retry is pending, and retries continue during this pause; to hold them, repeat the pause with hold_retries: true")

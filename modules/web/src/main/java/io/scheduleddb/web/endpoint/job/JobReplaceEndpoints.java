@@ -86,7 +86,7 @@ public final class JobReplaceEndpoints {
         once(
             scheduling,
             key,
-            () -> replace(kept, draft, each -> scheduling.replace(each, key, expected)));
+            () -> scheduling.replace(kept, key, expected));
     review.replaced(stored, scheduling);
     return review
         .warned(JobWriteEndpoints.stored(scheduling, stored))
@@ -216,7 +216,7 @@ public final class JobReplaceEndpoints {
       check.accept(job, kept);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
-        return replace(kept, draft, each -> scheduling.replace(each, key, unchanged));
+        return scheduling.replace(kept, key, unchanged);
       } catch (ProblemException refusal) {
         boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
@@ -244,18 +244,5 @@ public final class JobReplaceEndpoints {
       MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
     }
     return draft;
-  }
-
-  /// Stores `draft`, or `fallback` if a rolling upgrade doesn't allow that yet.
-  private static Reply.Stored replace(
-      JobDraft draft, JobDraft fallback, Function<JobDraft, Reply.Stored> store) {
-    try {
-      return store.apply(draft);
-    } catch (ProblemException refusal) {
-      if (refusal.problem().kind() != Problem.Kind.NOT_UPGRADED || draft.equals(fallback)) {
-        throw refusal;
-      }
-      return store.apply(fallback);
-    }
   }
 }
