@@ -33,7 +33,6 @@ public class WorkerLoad {
   private final ScheduledDbClient client;
   private final Jobs jobs;
   private final Outbox outbox;
-  private Worker lateWorker;
 
   private WorkerLoad(String[] args) {
     database.setUrl(args[0]);
@@ -70,7 +69,6 @@ public class WorkerLoad {
     for (int round = 0; !Files.exists(STOP); round++) {
       write(name + "-" + round);
       check(name + "-" + round);
-      startLateWorker();
       System.out.println("round");
       Thread.sleep(500);
     }
@@ -104,12 +102,6 @@ public class WorkerLoad {
     expect("42", completed(id + "-second").getLast().responseExcerpt().orElseThrow());
     awaitStatus(id + "-cancelled", JobStatus.CANCELLED);
     expect(false, jobs.find(id + "-rolled-back").isPresent());
-  }
-
-  private void startLateWorker() {
-    if (lateWorker == null && Files.exists(Path.of(name + "-late"))) {
-      lateWorker = client.worker(name + "-late").handle("run", job -> {}).start();
-    }
   }
 
   private static NewJob work(NewJob job, String id, String handler) {

@@ -40,7 +40,6 @@ async function completed(id) {
 
 const work = { queue: name, retry: { max_attempts: 3, initial_backoff: '100ms' } };
 const worker = db.work(name, { holdLease, resume, add: (job) => job.after[0].result + 1 });
-let lateWorker;
 await db.jobs.create({ ...work, id: `${name}-long`, delay: '0s', handler: 'holdLease' });
 for (let round = 0; !existsSync('stop'); round++) {
   const [first, second, last] = ['first', 'second', 'last'].map((job) => `${name}-${round}-${job}`);
@@ -51,11 +50,8 @@ for (let round = 0; !existsSync('stop'); round++) {
   await completed(last);
   assert.equal((await completed(first)).length, 2);
   assert.equal((await completed(second)).at(-1).response_excerpt, '42');
-  if (existsSync(`${name}-late`)) {
-    lateWorker ??= db.work(`${name}-late`, { run: () => {} });
-  }
   console.log('round');
   await sleep(500);
 }
 assert.equal((await completed(`${name}-long`)).length, 1);
-await Promise.all([worker.stop(), lateWorker?.stop()]);
+await worker.stop();

@@ -47,15 +47,11 @@ final class NewFeatures implements AutoCloseable {
         () -> node.api().get("/jobs/retrying/executions").body(),
         it -> it.contains("500"));
     createRepairableJobs(node);
-    if (release.hasWorkers()) {
-      RestWorker worker = new RestWorker(node.api(), "open", false);
-      worker.create(
-          "open", "run", "\"delay\":\"0s\",\"work_timeout\":\"1h\",\"heartbeat_timeout\":\"1h\"");
-      String token = worker.take("run");
-      requests.replaceAll(request -> request.replace("{lease}", token));
-    } else {
-      requests.removeIf(request -> request.contains("{lease}"));
-    }
+    RestWorker worker = new RestWorker(node.api(), "open", false);
+    worker.create(
+        "open", "run", "\"delay\":\"0s\",\"work_timeout\":\"1h\",\"heartbeat_timeout\":\"1h\"");
+    String token = worker.take("run");
+    requests.replaceAll(request -> request.replace("{lease}", token));
   }
 
   private void createRepairableJobs(ServerProcess node) throws Exception {

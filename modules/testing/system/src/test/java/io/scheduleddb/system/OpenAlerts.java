@@ -14,11 +14,10 @@ import java.util.List;
 /// PagerDuty alerts that an earlier release opens, and that the upgraded cluster must resolve.
 final class OpenAlerts implements AutoCloseable {
   private final Receiver receiver = new Receiver().on("/work", Behavior.status(400));
-  private final List<String> jobs;
+  private final List<String> jobs = List.of("alert-recovered", "alert-deleted");
 
-  /// Opens the alerts, if the release has that format.
-  OpenAlerts(Release release, ServerProcess node) throws Exception {
-    jobs = release.hasAlerts() ? List.of("alert-recovered", "alert-deleted") : List.of();
+  /// Opens the alerts.
+  OpenAlerts(ServerProcess node) throws Exception {
     for (String job : jobs) {
       send(
           node,
@@ -34,9 +33,6 @@ final class OpenAlerts implements AutoCloseable {
 
   /// Asserts that a recovery and a deletion each resolve the original alert.
   void finish(ServerProcess node) throws Exception {
-    if (jobs.isEmpty()) {
-      return;
-    }
     jobs.forEach(job -> assertEquals(List.of("trigger"), distinct(job, "event_action")));
     receiver.on("/work", Behavior.status(200));
     send(node, "POST /jobs/alert-recovered/trigger {}");

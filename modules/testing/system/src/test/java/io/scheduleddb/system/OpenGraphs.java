@@ -2,7 +2,6 @@ package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// branch is leased, has a checkpoint, and holds a concurrency key for which another job waits.
 ///
 /// @param tokens the token of the open lease in each queue
-/// @param waits the resumable jobs that are open too, if the release has those
-record OpenGraphs(Map<String, String> tokens, @Nullable OpenWaits waits) {
-  /// Begins a one-time graph and a triggered run of a manual one, if the release has workers.
-  static OpenGraphs begin(Release release, ServerProcess node, String name) throws Exception {
-    if (!release.hasWorkers()) {
-      return new OpenGraphs(Map.of(), null);
-    }
+/// @param waits the resumable jobs that are open too
+record OpenGraphs(Map<String, String> tokens, OpenWaits waits) {
+  /// Begins a one-time graph and a triggered run of a manual one.
+  static OpenGraphs begin(ServerProcess node, String name) throws Exception {
     RestWorker once = new RestWorker(node.api(), name + "-once", false);
     RestWorker manual = new RestWorker(node.api(), name + "-manual", false);
     once.create(once.queue() + "-root", "root", "\"delay\":\"0s\"");
@@ -31,13 +27,12 @@ record OpenGraphs(Map<String, String> tokens, @Nullable OpenWaits waits) {
     manual.post("/jobs/" + manual.queue() + "-root/trigger", "{}");
     return new OpenGraphs(
         Map.of(once.queue(), runHalf(once), manual.queue(), runHalf(manual)),
-        release.logFormat() >= LogFormat.VERSION_1_2 ? OpenWaits.begin(node, name + "-waits") : null);
+        OpenWaits.begin(node, name + "-waits"));
   }
 
   private static void createDependents(RestWorker worker) throws Exception {
     String queue = worker.queue();
     String after = "\"after\":[\"" + queue + "-root\"],";
-    // Releases 1.1 and 1.2 store this explicit policy differently.
     worker.create(queue + "-left", "left", after + "\"overlap_policy\":\"skip\"");
     worker.create(
         queue + "-right",
@@ -62,9 +57,7 @@ record OpenGraphs(Map<String, String> tokens, @Nullable OpenWaits waits) {
     for (Map.Entry<String, String> open : tokens.entrySet()) {
       finish(new RestWorker(node.api(), open.getKey(), false), open.getValue());
     }
-    if (waits != null) {
-      waits.finish(node);
-    }
+    waits.finish(node);
   }
 
   private static void finish(RestWorker worker, String token) throws Exception {

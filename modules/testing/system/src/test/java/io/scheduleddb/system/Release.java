@@ -20,23 +20,22 @@ record Release(String version, int logFormat) {
         .toList();
   }
 
-  Path image() {
-    return checkout().resolve("target/scheduled-db");
+  /// Returns the release from which a rolling upgrade starts.
+  static Release previous() throws IOException {
+    return all().getLast();
   }
 
-  /// Returns whether the release has a Java client and client commands.
-  boolean hasClients() {
-    return logFormat >= LogFormat.VERSION_1_0;
+  static Release named(String version) throws IOException {
+    return all().stream().filter(each -> each.version.equals(version)).findAny().orElseThrow();
+  }
+
+  Path image() {
+    return checkout().resolve("target/scheduled-db");
   }
 
   /// Returns the classes of the release's Java client.
   Path javaClient() {
     return libraries().resolve("client/target/classes");
-  }
-
-  /// Returns whether the release has workers, graphs, an outbox and a TypeScript SDK.
-  boolean hasWorkers() {
-    return logFormat >= LogFormat.VERSION_1_1;
   }
 
   /// Returns the classes of the release's outbox.
@@ -47,15 +46,6 @@ record Release(String version, int logFormat) {
   /// Returns the entry point of the release's TypeScript SDK.
   Path typeScriptSdk() {
     return libraries().resolve("typescript/target/package/index.js");
-  }
-
-  /// Returns whether the release can notify an alerting service.
-  boolean hasAlerts() {
-    return logFormat >= LogFormat.VERSION_1_1;
-  }
-
-  boolean hasPythonSdk() {
-    return logFormat >= LogFormat.VERSION_1_3;
   }
 
   /// Returns whether the release has continuous backups.
@@ -74,7 +64,7 @@ record Release(String version, int logFormat) {
   }
 
   private Path libraries() {
-    return checkout().resolve(logFormat >= LogFormat.VERSION_1_3 ? "modules/sdks" : "modules");
+    return checkout().resolve("modules/sdks");
   }
 
   private Path checkout() {

@@ -3,8 +3,6 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.log.LogFormat;
-import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.PostgresServer;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -44,7 +42,6 @@ final class ReleasedClients implements AutoCloseable {
   private final List<Program> programs = new ArrayList<>();
   private final List<ServerProcess> nodes;
   private final Path folder;
-  private final List<String> lateQueues = new ArrayList<>();
   private @Nullable PostgresServer database;
 
   private record Program(Process process, Path log) {
@@ -57,17 +54,13 @@ final class ReleasedClients implements AutoCloseable {
     }
   }
 
-  /// Starts the programs, unless the release has no clients.
+  /// Starts the programs.
   ReleasedClients(Release release, List<ServerProcess> nodes, Path folder) throws Exception {
     this.nodes = nodes;
     this.folder = Files.createDirectories(folder);
     try {
-      if (release.hasWorkers()) {
-        startWorkers(release);
-      }
-      if (release.hasClients()) {
-        startClients(release);
-      }
+      startWorkers(release);
+      startClients(release);
     } catch (Exception | AssertionError e) {
       close();
       throw e;
@@ -93,15 +86,10 @@ final class ReleasedClients implements AutoCloseable {
         "old-typescript",
         List.of("node", SOURCES.resolve("worker-load.mjs").toString()),
         release.typeScriptSdk().toString());
-    if (release.hasPythonSdk()) {
-      String program = SOURCES.resolve("race_load.py").toString();
-      start(
-          "old-python",
-          List.of("env", "PYTHONPATH=" + release.pythonSdk(), "python3", "-u", program));
-    }
-    if (release.logFormat() < LogFormat.VERSION_1_2) {
-      lateQueues.addAll(List.of("old-worker-late", "old-typescript-late"));
-    }
+    String program = SOURCES.resolve("race_load.py").toString();
+    start(
+        "old-python",
+        List.of("env", "PYTHONPATH=" + release.pythonSdk(), "python3", "-u", program));
     // The old outbox must be the one that creates the table.
     awaitRound();
     start(
@@ -133,16 +121,6 @@ final class ReleasedClients implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     programs.add(new Program(builder.start(), log));
-  }
-
-  /// Returns one queue for each worker that doesn't support steps. See [#startLateWorker].
-  List<String> lateQueues() {
-    return List.copyOf(lateQueues);
-  }
-
-  /// Makes a program start to complete the jobs with the handler `run` in its late queue.
-  void startLateWorker(String queue) throws IOException {
-    Files.createFile(folder.resolve(queue));
   }
 
   /// Waits until each program has finished another round.

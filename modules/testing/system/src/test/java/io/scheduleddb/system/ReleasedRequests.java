@@ -2,7 +2,6 @@ package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -79,10 +78,8 @@ final class ReleasedRequests {
       }
     }
     lines.removeIf(line -> line.startsWith("#"));
-    if (logFormat >= LogFormat.VERSION_1_1) {
-      // The files leave deliveries paused.
-      lines.add("POST /deliveries/resume {}");
-    }
+    // The files leave deliveries paused.
+    lines.add("POST /deliveries/resume {}");
     return lines;
   }
 }

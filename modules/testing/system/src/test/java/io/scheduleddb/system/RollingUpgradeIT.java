@@ -14,38 +14,31 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.trial.Trial;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of the previous release under load, as in `docs/upgrading.md`. `scripts/test
-/// --only upgrade` builds that release, and `scripts/soak upgrade` tests every release.
+/// --only upgrade` builds that release.
 @Timeout(1200)
 class RollingUpgradeIT {
   private final Network network = Network.loopback();
 
   @TempDir private Path folder;
 
-  static List<Release> releases() throws Exception {
-    List<Release> all = Release.all();
-    return Boolean.getBoolean("soak.all.releases") ? all : List.of(all.getLast());
-  }
-
-  @ParameterizedTest
-  @MethodSource("releases")
-  void servesOldClientsAndRefusesNewFeaturesUntilTheLastNodeIsUpgraded(Release release)
-      throws Exception {
+  @Test
+  void servesOldClientsAndRefusesNewFeaturesUntilTheLastNodeIsUpgraded() throws Exception {
+    Release release = Release.previous();
     try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess first = cluster.node(1);
       ServerProcess last = cluster.node(3);
       ReleasedRequests.assertServed(release, leader, "-before");
-      OpenGraphs untilOldLeader = OpenGraphs.begin(release, leader, "until-old-leader");
-      OpenGraphs untilNewLeader = OpenGraphs.begin(release, leader, "until-new-leader");
-      OpenGraphs untilUpgraded = OpenGraphs.begin(release, leader, "until-upgraded");
+      OpenGraphs untilOldLeader = OpenGraphs.begin(leader, "until-old-leader");
+      OpenGraphs untilNewLeader = OpenGraphs.begin(leader, "until-new-leader");
+      OpenGraphs untilUpgraded = OpenGraphs.begin(leader, "until-upgraded");
       try (NewFeatures features = new NewFeatures(release, leader);
-          OpenAlerts alerts = new OpenAlerts(release, leader);
+          OpenAlerts alerts = new OpenAlerts(leader);
           ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
           Trial trial = trial(cluster)) {
         clients.awaitRound();
@@ -55,7 +48,7 @@ class RollingUpgradeIT {
         ReleasedRequests.assertServed(release, first, "-old-leader");
         features.assertRefused(first, "n3");
         untilOldLeader.finish(first);
-        OpenGraphs ofOldLeader = OpenGraphs.begin(release, first, "of-old-leader");
+        OpenGraphs ofOldLeader = OpenGraphs.begin(first, "of-old-leader");
         clients.awaitRound();
 
         Clusters.lead(cluster, first);
@@ -63,7 +56,7 @@ class RollingUpgradeIT {
         features.assertRefused(first, "n2, n3");
         features.assertUnknown(last);
         untilNewLeader.finish(last);
-        OpenGraphs ofNewLeader = OpenGraphs.begin(release, first, "of-new-leader");
+        OpenGraphs ofNewLeader = OpenGraphs.begin(first, "of-new-leader");
         clients.awaitRound();
 
         Clusters.restart(cluster, trial, cluster.node(2), () -> cluster.node(2).use(NEW));
@@ -77,7 +70,6 @@ class RollingUpgradeIT {
         for (OpenGraphs graphs : List.of(untilUpgraded, ofOldLeader, ofNewLeader)) {
           graphs.finish(last);
         }
-        StepRouting.assertOldWorkersGetNoSteps(clients, last);
         clients.awaitRound();
         clients.finish();
         Clusters.assertAllServed(trial);

@@ -9,7 +9,9 @@ import static io.scheduleddb.system.Upgrades.optionalKeys;
 import static io.scheduleddb.system.Upgrades.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
@@ -28,12 +30,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Secures a cluster after an upgrade, and tests both rollback procedures of `docs/upgrading.md`
-/// with each earlier release. It needs the builds of those releases, which `scripts/soak upgrade`
-/// makes.
+/// Upgrades a stopped cluster of release 1.4, secures a cluster after an upgrade, and tests both
+/// rollback procedures of `docs/upgrading.md`. It needs the builds of 1.4 and of the previous
+/// release, which `scripts/soak upgrade` makes.
 @Timeout(600)
 class UpgradeIT {
   private final Network network = Network.loopback();
@@ -41,15 +41,46 @@ class UpgradeIT {
   @TempDir private Path folder;
 
   @Test
-  void upgradesTheFirstReleaseAndThenTurnsOnKeysTlsAndNamespaces() throws Exception {
+  void threeNodesOfRelease14AreUpgradedOnlyAfterAllHaveStopped() throws Exception {
+    Release release = Release.named("1.4");
+    try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
+      ReleasedRequests.assertServed(release, leader, "-before");
+      OpenGraphs graphs = OpenGraphs.begin(leader, "old");
+
+      ServerProcess early = cluster.others(leader).getFirst();
+      assertEquals(0, early.terminate(WAIT_TIMEOUT), early::lastOutput);
+      assertEquals(70, early.use(NEW).start().awaitEnd(WAIT_TIMEOUT), early::lastOutput);
+      assertTrue(early.output().contains("runs a release before 1.5"), early::lastOutput);
+      early.use(release.image()).start();
+      cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
+
+      // After a kill, the stores are behind their logs, and each by another number of entries.
+      try (OpenAlerts alerts = new OpenAlerts(leader)) {
+        String last = Clusters.create(leader, "last").body();
+        for (ServerProcess node : cluster.nodes()) {
+          node.kill();
+        }
+        cluster.nodes().forEach(node -> node.use(NEW));
+        ServerProcess upgraded = cluster.form(WAIT_TIMEOUT);
+        assertEquals(last, upgraded.api().get("/jobs/last").body());
+        graphs.finish(upgraded);
+        alerts.finish(upgraded);
+        ReleasedRequests.assertServed(LogFormat.NEWEST, upgraded, "-after");
+      }
+      assertReplicasAgree(cluster);
+    }
+  }
+
+  @Test
+  void upgradesAndThenTurnsOnKeysTlsAndNamespaces() throws Exception {
     Path admin = Files.writeString(folder.resolve("admin.key"), ADMIN);
     Map<String, String> keys = Map.of("ADMIN_KEY_FILE", admin.toString(), "AUTH", "optional");
     Map<String, String> tls = new HashMap<>(new TestAuthority(folder.resolve("ca")).certify("all"));
     tls.put("ADMIN_KEY_FILE", admin.toString());
     try (Receiver receiver = new Receiver()) {
       String key;
-      try (ServerCluster cluster =
-          cluster(folder, network, Release.all().getFirst().image(), Map.of())) {
+      try (ServerCluster cluster = cluster(folder, network, Release.previous().image(), Map.of())) {
         Clusters.create(cluster.form(WAIT_TIMEOUT), "old");
         try (Trial trial = trial(cluster)) {
           for (ServerProcess node : cluster.nodes()) {
@@ -86,11 +117,11 @@ class UpgradeIT {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.scheduleddb.system.Release#all")
-  void rollsBackUnderLoadWhileOneNodeIsStillOld(Release release) throws Exception {
+  @Test
+  void rollsBackUnderLoadWhileOneNodeIsStillOld() throws Exception {
+    Release release = Release.previous();
     try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
-      OpenGraphs ofOldLeader = OpenGraphs.begin(release, cluster.form(WAIT_TIMEOUT), "old");
+      OpenGraphs ofOldLeader = OpenGraphs.begin(cluster.form(WAIT_TIMEOUT), "old");
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
       try (ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
           Trial trial = trial(cluster)) {
@@ -100,7 +131,7 @@ class UpgradeIT {
         }
         Clusters.lead(cluster, cluster.node(1));
         ReleasedRequests.assertServed(release, cluster.node(1), "-new-leader");
-        OpenGraphs ofNewLeader = OpenGraphs.begin(release, cluster.node(1), "new");
+        OpenGraphs ofNewLeader = OpenGraphs.begin(cluster.node(1), "new");
         clients.awaitRound();
         String token = Files.writeString(folder.resolve("token"), ServerCluster.TOKEN).toString();
         String[] lead = {
@@ -121,15 +152,15 @@ class UpgradeIT {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("io.scheduleddb.system.Release#all")
-  void rollsBackFromABackupOnceAllNodesAreUpgraded(Release release) throws Exception {
+  @Test
+  void rollsBackFromABackupOnceAllNodesAreUpgraded() throws Exception {
+    Release release = Release.previous();
     String backup = folder.resolve("backup.db").toString();
     try (ServerCluster cluster = cluster(folder, network, release.image(), Map.of())) {
       ServerProcess first = cluster.node(1);
       cluster.form(WAIT_TIMEOUT);
       String before = Clusters.create(first, "old").body();
-      OpenGraphs graphs = OpenGraphs.begin(release, first, "old");
+      OpenGraphs graphs = OpenGraphs.begin(first, "old");
       assertEquals(0, first.run(WAIT_TIMEOUT, "backup", "--output", backup), first::lastOutput);
       stop(cluster);
       cluster.nodes().forEach(node -> node.use(NEW));

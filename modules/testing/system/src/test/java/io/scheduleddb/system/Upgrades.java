@@ -22,7 +22,7 @@ final class Upgrades {
 
   private Upgrades() {}
 
-  /// Returns the settings for API keys, the audit log and secrets. Release 0.1 ignores them.
+  /// Returns the settings for API keys, the audit log and secrets.
   static Map<String, String> optionalKeys(Path folder) throws IOException {
     return Map.of(
         "AUTH", "optional",
