@@ -121,10 +121,6 @@ public interface JobService {
     return previewReplacement(draft, null, expected, count);
   }
 
-  /// Like [#previewReplacement], but the job's dependents don't prevent a schedule with times of
-  /// its own.
-  Preview previewIgnoringDependents(JobDraft draft, @Nullable IdempotencyKey key, int count);
-
   /// Returns the spec that [#replace] would store, for a test call. The call is made now, so the
   /// job's history and open executions needn't allow its schedule.
   JobSpec specForTest(JobDraft draft);

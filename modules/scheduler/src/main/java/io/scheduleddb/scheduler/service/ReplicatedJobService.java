@@ -325,21 +325,6 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Preview previewReplacement(
       JobDraft draft, @Nullable IdempotencyKey key, Precondition expected, int count) {
-    return previewReplacement(draft, key, expected, count, false);
-  }
-
-  @Override
-  public Preview previewIgnoringDependents(
-      JobDraft draft, @Nullable IdempotencyKey key, int count) {
-    return previewReplacement(draft, key, Precondition.none(), count, true);
-  }
-
-  private Preview previewReplacement(
-      JobDraft draft,
-      @Nullable IdempotencyKey key,
-      Precondition expected,
-      int count,
-      boolean ignoresDependents) {
     JobId id = Objects.requireNonNull(draft.id());
     Job stored = reader.job(id);
     String rejectionReason = expected.rejectionReason(id, stored);
@@ -353,11 +338,7 @@ public final class ReplicatedJobService implements JobService {
             ? List.of()
             : pauseSettler.preview(stored, replace.from());
     JobCommand.ReplaceJob request = (debounced == null ? replace : debounced).withKey(key);
-    if (ignoresDependents && stored != null && request.job().spec().schedule().hasInstants()) {
-      checks.replaceIgnoringDependents(request, stored, missed);
-    } else {
-      checks.replace(request, stored, missed);
-    }
+    checks.replace(request, stored, missed);
     return previewChange(replace, stored, count);
   }
 

@@ -117,14 +117,6 @@ public final class CommandChecks {
     accepted(ReplacementRules.check(prepared, stored, context(missed)));
   }
 
-  /// Like [#replace], but as if no job depended on `stored`. The new spec must have no
-  /// predecessors.
-  public void replaceIgnoringDependents(
-      JobCommand.ReplaceJob replace, Job stored, List<Instant> missed) {
-    var prepared = (JobCommand.ReplaceJob) jobLocks.withInFlight(replace);
-    accepted(ReplacementRules.checkIgnoringGraph(prepared, stored, context(missed)));
-  }
-
   /// Like [#replace], but accepts any schedule.
   public void replaceIgnoringSchedule(JobCommand.ReplaceJob replace, @Nullable Job stored) {
     accepted(ReplacementRules.earlyReply(replace, stored, context()));

@@ -40,13 +40,6 @@ final class ReplacementRules {
     return changeRefusal(job, linked, resolved.relinks(), context);
   }
 
-  /// Like [#check] for an existing job, but without the rules of the graph.
-  static @Nullable Reply checkIgnoringGraph(
-      JobCommand.ReplaceJob request, Job job, ReadContext context) {
-    Reply early = earlyReply(request, job, context);
-    return early != null ? early : changeRefusal(job, request, false, context);
-  }
-
   private static @Nullable Reply changeRefusal(
       Job job, JobCommand.ReplaceJob request, boolean relinks, ReadContext context) {
     JobCommand.ReplaceJob replace = DebounceTransitions.inRound(request, job, context);

@@ -74,7 +74,7 @@ class DryRunPropertyTest {
       Request request = random.next();
       String place = "seed %d, step %d, %s".formatted(seed, step, request);
       Result before = jobs.send("GET", "/jobs", "");
-      Result preview = preview(jobs, request);
+      Result preview = send(jobs, request, true);
       assertEquals(before, jobs.send("GET", "/jobs", ""), place);
       Result real = send(jobs, request, false);
       assertTrue(real.status() < 500, () -> place + ": " + real);
@@ -83,20 +83,6 @@ class DryRunPropertyTest {
         differences.add("%n%s:%n  %s%n  %s".formatted(place, preview.text(), real.text()));
       }
     }
-  }
-
-  /// Without a condition, the dry run of a `PUT` only warns of a refusal that dependents cause.
-  private static Result preview(JobsInEachPhase jobs, Request request) {
-    Result preview = send(jobs, request, true);
-    if (!preview.warnings().toString().contains("would be refused now")) {
-      return preview;
-    }
-    List<String> headers = new ArrayList<>(request.headers());
-    headers.addAll(List.of("If-Match", "*"));
-    Result refusal =
-        send(jobs, new Request(request.method(), request.path(), request.body(), headers), true);
-    assertEquals(409, refusal.status(), refusal::toString);
-    return refusal;
   }
 
   private static Result send(JobsInEachPhase jobs, Request request, boolean dryRun) {

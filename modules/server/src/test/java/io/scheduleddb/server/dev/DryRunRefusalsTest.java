@@ -71,29 +71,12 @@ class DryRunRefusalsTest {
     bothGet("'taken':0", "POST", "/jobs/root/backfill", backfill);
   }
 
-  /// These are the requests of `apply` in release 1.4, which stops if a dry run is refused.
   @Test
-  void anOlderApplyCanDetachDependentsAndChangeATypeInOneRun() {
-    jobs.post("/jobs", "{'id':'export','interval':'1h'}");
-    jobs.post("/jobs", "{'id':'upload','after':['export']}");
-    String upload = "{'id':'upload','manual':true}";
-    String export = "{'id':'export','timestamp':'2035-01-01T00:00:00Z'}";
-
-    String key = "Idempotency-Key";
-    assertEquals(200, jobs.send("PUT", "/jobs/upload?dry_run=true", upload, key, "a").status());
-    Result preview = jobs.send("PUT", "/jobs/export?dry_run=true", export, key, "b");
-    assertEquals(200, preview.status(), preview::toString);
-    assertTrue(preview.warnings().toString().contains("would be refused"), preview::toString);
-
-    assertEquals(200, jobs.send("PUT", "/jobs/upload", upload, key, "c", "If-Match", "*").status());
-    assertEquals(200, jobs.send("PUT", "/jobs/export", export, key, "d", "If-Match", "*").status());
-  }
-
-  @Test
-  void aChangeOfTypeUnderDependentsIsRefusedWithACondition() {
+  void aChangeOfTypeUnderDependentsIsRefused() {
     jobs.post("/jobs", "{'id':'first','interval':'1h'}");
     jobs.post("/jobs", "{'id':'second','after':['first']}");
 
+    bothGet("other jobs depend on it", "PUT", "/jobs/first", "{'delay':'1d'}");
     bothGet("other jobs depend on it", "PUT", "/jobs/first", "{'delay':'1d'}", "If-Match", "*");
   }
 

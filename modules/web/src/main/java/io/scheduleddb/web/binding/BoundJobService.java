@@ -175,13 +175,6 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public Preview previewIgnoringDependents(
-      JobDraft draft, @Nullable IdempotencyKey key, int count) {
-    var _ = jobs.requireReplaceable(draft, Precondition.none());
-    return jobs.hidingHolder(() -> jobs.all().previewIgnoringDependents(draft, key, count));
-  }
-
-  @Override
   public JobSpec specForTest(JobDraft draft) {
     var _ = jobs.requireReplaceable(draft, Precondition.none());
     return jobs.hidingHolder(() -> jobs.all().specForTest(draft));

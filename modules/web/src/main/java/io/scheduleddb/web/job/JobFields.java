@@ -2,7 +2,6 @@ package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
@@ -10,9 +9,7 @@ import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -45,16 +42,7 @@ public final class JobFields {
 
   public static final Map<String, FieldReader<JobForm>> TABLE = table();
 
-  /// The read-only fields that a job has only while it retries or sleeps. Clients of earlier
-  /// releases don't remove them when they copy a job, so a create ignores a complete group.
-  static final List<Set<String>> PROGRESS_GROUPS =
-      List.of(
-          Set.of("retrying", "next_attempt_at", "attempts_made", "attempts_limit"),
-          Set.of("retrying", "next_attempt_at", "attempts_made", "attempts_limit", "waiting_for"),
-          Set.of("sleeping", "waiting_for", "resumes_at"));
-
-  public static final ObjectReader<JobForm> READER =
-      new ObjectReader<>(tableWithProgress(), JobSchema.SHOWN);
+  public static final ObjectReader<JobForm> READER = new ObjectReader<>(TABLE, JobSchema.SHOWN);
 
   /// Also accepts the read-only fields of a `GET` response, and ignores them.
   public static final ObjectReader<JobForm> READER_IGNORING_READ_ONLY = READER.ignoringReadOnly();
@@ -73,15 +61,6 @@ public final class JobFields {
     return Map.copyOf(table);
   }
 
-  private static Map<String, FieldReader<JobForm>> tableWithProgress() {
-    Map<String, FieldReader<JobForm>> table = new HashMap<>(TABLE);
-    PROGRESS_GROUPS.stream()
-        .flatMap(Set::stream)
-        .forEach(name -> table.put(name, (_, form) -> form.progressFields.add(name)));
-    table.put("health", (in, _) -> skipCopiedHealth(in));
-    return Map.copyOf(table);
-  }
-
   private static Map<String, FieldReader<JobForm>> table(String group) {
     Map<String, FieldReader<JobForm>> table = new HashMap<>();
     for (JobField<?> field : JobSchema.fields()) {
@@ -91,17 +70,6 @@ public final class JobFields {
       }
     }
     return Map.copyOf(table);
-  }
-
-  /// Ignores the `health` of a response, which clients before release 1.4 leave in a job's copy.
-  static void skipCopiedHealth(JsonInput in) {
-    Set<String> members = new HashSet<>();
-    if (in.event() == Event.START_OBJECT) {
-      ObjectReader.readMembers(in, new FieldErrors(), members::add);
-    }
-    if (!members.contains("status")) {
-      throw new InvalidFieldException(ObjectReader.READ_ONLY);
-    }
   }
 
   private static void readType(JsonInput in, JobForm form) {

@@ -20,7 +20,6 @@ import io.scheduleddb.web.json.TimeValue;
 import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,9 +36,6 @@ public final class JobForm {
 
   /// Errors that apply unless this turns out to be a legacy request.
   final Map<String, InvalidFieldException> deferredErrors = new LinkedHashMap<>();
-
-  /// The fields of [JobFields#PROGRESS_GROUPS] that the body has.
-  final List<String> progressFields = new ArrayList<>();
 
   /// The time fields. They are kept unresolved, because a local time can't be converted until
   /// `time_zone` has been read.
@@ -179,12 +175,6 @@ public final class JobForm {
               + " ISO 8601 days, such as P1D, to keep the time of day");
     }
     checkType(errors);
-    for (String name : progressFields) {
-      if (JobFields.PROGRESS_GROUPS.stream()
-          .noneMatch(group -> group.contains(name) && progressFields.containsAll(group))) {
-        errors.add("/" + name, ObjectReader.READ_ONLY);
-      }
-    }
   }
 
   private void checkType(FieldErrors errors) {

@@ -125,9 +125,7 @@ public final class JobWriter {
     }
   }
 
-  /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, because
-  /// version 1.0 rejects it. During a rolling upgrade, a client may read a job from a new node and
-  /// `PUT` it to a node that still runs 1.0.
+  /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
     if (retry != null) {
       out.name("retrying").bool(true);

@@ -104,7 +104,6 @@ public final class SimulationForm {
     Map<String, FieldReader<SimulationForm>> all = new HashMap<>(TABLE);
     JobFields.TABLE.forEach(
         (name, reader) -> all.put(name, (in, form) -> reader.read(in, form.job)));
-    all.put("health", (in, _) -> JobFields.skipCopiedHealth(in));
     return new ObjectReader<>(Map.copyOf(all), JobSchema.SHOWN);
   }
 

@@ -135,7 +135,7 @@ public final class DraftReview {
             .formatted(NamespaceName.local(queue)));
   }
 
-  void warn(String warning) {
+  private void warn(String warning) {
     warnings.add(warning);
   }
 

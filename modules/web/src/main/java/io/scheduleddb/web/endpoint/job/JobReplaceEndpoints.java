@@ -1,6 +1,5 @@
 package io.scheduleddb.web.endpoint.job;
 
-import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
@@ -16,11 +15,9 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.RequestMemory;
-import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
-import io.scheduleddb.web.job.JobWriter;
 import io.scheduleddb.web.job.MaskedPatchCheck;
 import io.scheduleddb.web.job.PolicyPatch;
 import io.scheduleddb.web.json.Fingerprint;
@@ -64,7 +61,8 @@ public final class JobReplaceEndpoints {
     review.check(kept);
     IdempotencyKey key = exchange.key(body);
     if (exchange.query().bool("dry_run")) {
-      JobService.Preview preview = preview(scheduling, kept, key, expected, review);
+      JobService.Preview preview =
+          scheduling.previewReplacement(kept, key, expected, JobWriteEndpoints.PREVIEWED);
       Job current = find(id, scheduling, Consistency.LOCAL);
       if (current != null) {
         review.previewedReplacement(current, preview);
@@ -72,9 +70,7 @@ public final class JobReplaceEndpoints {
         review.previewedCreation(preview);
       }
       return review
-          .warned(
-              JobWriteEndpoints.preview(
-                  scheduling, preview, out -> writeProgress(current, exchange, out)))
+          .warned(JobWriteEndpoints.preview(scheduling, preview))
           .warning(DeclarationRequests.warnings(preview, current))
           .warning(
               current == null && draft.isPaused()
@@ -82,48 +78,11 @@ public final class JobReplaceEndpoints {
                   : JobWarnings.ofIgnoredPause(body, current));
     }
     review.replacing(id);
-    Reply.Stored stored =
-        once(
-            scheduling,
-            key,
-            () -> scheduling.replace(kept, key, expected));
+    Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(kept, key, expected));
     review.replaced(stored, scheduling);
     return review
         .warned(JobWriteEndpoints.stored(scheduling, stored))
         .warning(JobWarnings.ofIgnoredPause(body, stored.job()));
-  }
-
-  /// Previews a `PUT`. Up to release 1.4, `apply` previews all jobs without a condition before it
-  /// changes any, and an earlier job of its file may detach this one's dependents. For such a
-  /// request, a refusal that only the dependents cause is therefore a warning.
-  private static JobService.Preview preview(
-      JobService scheduling,
-      JobDraft draft,
-      @Nullable IdempotencyKey key,
-      Precondition expected,
-      DraftReview review) {
-    try {
-      return scheduling.previewReplacement(draft, key, expected, JobWriteEndpoints.PREVIEWED);
-    } catch (ProblemException refusal) {
-      if (!(expected instanceof Precondition.None)
-          || refusal.problem().kind() != Problem.Kind.CONFLICT) {
-        throw refusal;
-      }
-      JobService.Preview preview =
-          scheduling.previewIgnoringDependents(draft, key, JobWriteEndpoints.PREVIEWED);
-      review.warn("the request would be refused now: " + refusal.problem().detail());
-      return preview;
-    }
-  }
-
-  /// Repeats the health, retry and sleep that `GET` shows. Clients compare the two responses to
-  /// detect changes, and those of earlier releases don't know that these fields are read-only.
-  private static void writeProgress(@Nullable Job current, ApiRequest exchange, JsonBuffer out) {
-    if (current != null) {
-      JobWriter.writeHealth(exchange.parts().scheduling().health(current), out);
-      JobWriter.writeRetry(exchange.parts().scheduling().pendingRetry(current), out);
-      ExecutionWriter.writeSleep(exchange.parts().services().executions().sleep(current), out);
-    }
   }
 
   /// Returns whether the job exists, and its retries stop at its next execution.

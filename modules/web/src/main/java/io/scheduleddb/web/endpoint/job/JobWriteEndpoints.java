@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoints that create, cancel and delete a job.
@@ -74,8 +73,7 @@ public final class JobWriteEndpoints {
     }
     Preview preview = create.preview().get();
     review.previewedCreation(preview);
-    return review.warned(
-        preview(scheduling, preview, out -> writeStandInHealth(draft, scheduling, out)));
+    return review.warned(preview(scheduling, preview));
   }
 
   private static ApiResponse store(ApiRequest exchange, JobDraft draft) {
@@ -93,15 +91,6 @@ public final class JobWriteEndpoints {
   private static boolean isStandIn(JobDraft draft, JobService scheduling) {
     return (draft.get(JobSchema.MANUAL, false) && draft.get(JobSchema.MISFIRE_POLICY) != null)
         || dependentOf(draft, scheduling) != null;
-  }
-
-  /// Repeats the health of the dependent job for which a manual job stands in. `apply` compares the
-  /// two, and before release 1.4 doesn't know that `health` is read-only.
-  private static void writeStandInHealth(JobDraft draft, JobService scheduling, JsonBuffer out) {
-    Job job = dependentOf(draft, scheduling);
-    if (job != null) {
-      JobWriter.writeHealth(scheduling.health(job), out);
-    }
   }
 
   /// Returns the dependent job that has the ID of a manual draft, or null.
@@ -156,14 +145,10 @@ public final class JobWriteEndpoints {
   }
 
   /// Builds the response of a dry run.
-  ///
-  /// @param progress writes further members of the job
-  static ApiResponse preview(
-      JobService scheduling, Preview preview, Consumer<JsonBuffer> progress) {
+  static ApiResponse preview(JobService scheduling, Preview preview) {
     JsonBuffer out = new JsonBuffer().open('{').name("job").open('{');
     JobWriter.writeSpec(preview.spec(), out);
     JobWriter.writeOutlook(preview.spec(), preview.outlook(), out);
-    progress.accept(out);
     out.close('}').name("next").open('[');
     preview.outlook().next().forEach(out::instant);
     out.close(']')
