@@ -309,7 +309,7 @@ paths:
         An outbox sends a job whose ID it has generated with an `Idempotency-Key` that begins with `sdb-outbox.`, and
         confirms the key after it has committed the deletion of the row. Early purging then leaves no 30-day marker
         for that ID. Unknown keys and those of jobs that the API key doesn't cover are ignored, and so are all keys
-        unless `EARLY_HISTORY_PURGE` covers everything.
+        if `EARLY_HISTORY_PURGE` is `off`.
 
         After the prefix, a key has 25 hexadecimal digits: 11 for the time of the row in milliseconds, 7 that identify the
         writing process, and 7 that make it unique. A key is ignored if its job was created over an hour from that time.

@@ -109,13 +109,13 @@ class EarlyPurgeTest {
   }
 
   @Test
-  void aClusterThatStoredJobsBeforeItsUpgradeDoesNotPurgeByDefault() {
+  void aClusterThatStoredJobsBeforeItsUpgradePurgesByDefault() {
     // The state after entries of an older format: a used job number, and no new-cluster mark.
     simulation.store().write(writer -> writer.nextNumber(NamespaceName.DEFAULT));
     simulation.diskPressure = true;
     simulation.apply(JobSamples.once("done", in(5)));
     simulation.advance(TWO_MINUTES);
     assertFalse(simulation.store().reader().earlyPurge().isNewCluster());
-    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("done"));
+    assertNull(simulation.store().reader().job(new JobId("done")));
   }
 }

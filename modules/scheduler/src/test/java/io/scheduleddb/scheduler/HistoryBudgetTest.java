@@ -21,6 +21,7 @@ import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
@@ -231,29 +232,16 @@ class HistoryBudgetTest {
   }
 
   @Test
-  void aClusterFromRelease12PurgesOnlySuccessesUntilItOptsIn() {
+  void aClusterFromRelease12PurgesAndSummarizesLikeANewOne() {
     simulation.format = LogFormat.VERSION_1_2;
     createHistory();
     simulation.format = LogFormat.NEWEST;
-    simulation.restart(1_000, EarlyPurge.ON, AuditSummaries.ON);
+    assertEquals(AuditStore.FirstRelease.V1_2, store.audit().settings().firstRelease());
+    simulation.restart(1_000, EarlyPurge.AUTO, AuditSummaries.AUTO);
     simulation.diskPressure = true;
-    simulation.advance(Duration.ofMinutes(2));
-    assertEquals("[cancelled] [!log:1, !trace:1, !log:2, !trace:2, !log:3, !trace:3]", remains());
-    assertEquals(AuditMode.SUMMARIES_NEAR_QUOTA, store.audit().settings().mode());
-    simulation.restart(1_000, EarlyPurge.ALL, AuditSummaries.ALL);
     simulation.advance(Duration.ofMinutes(2));
     assertEquals("[] []", remains());
     assertEquals(AuditMode.ALL_SUMMARIES_NEAR_QUOTA, store.audit().settings().mode());
-  }
-
-  @Test
-  void successesArePurgedWhileARollingUpgradePreventsTheOtherStages() {
-    simulation.format = LogFormat.VERSION_1_2;
-    createHistory();
-    simulation.restart(1_000, EarlyPurge.ALL, AuditSummaries.ALL);
-    simulation.diskPressure = true;
-    simulation.advance(Duration.ofSeconds(20));
-    assertFalse(exists("done"));
   }
 
   /// Lets only the byte quota purge, which is exceeded.

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
@@ -134,16 +133,6 @@ class OutboxRowsTest {
     simulation.apply(row("a"));
     simulation.ask(
         jobs -> jobs.replace(JobSamples.draft("a", Simulation.in(6)), Precondition.none()));
-    confirm("a");
-    purgeAndWait(Duration.ofDays(2));
-    assertTrue(isMarked("a"));
-  }
-
-  @Test
-  void anUpgradedClusterIgnoresConfirmations() {
-    simulation.format = LogFormat.VERSION_1_2;
-    simulation.apply(row("a"));
-    simulation.format = LogFormat.NEWEST;
     confirm("a");
     purgeAndWait(Duration.ofDays(2));
     assertTrue(isMarked("a"));

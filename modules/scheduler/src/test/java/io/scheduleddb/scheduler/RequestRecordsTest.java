@@ -39,7 +39,6 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
-import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.nio.file.Path;
@@ -264,15 +263,6 @@ class RequestRecordsTest {
     passMinutes(2);
 
     assertEquals("a (1), b (1), c (1), d (1), ~ (1), other jobs (2) 7", audit().getLast());
-  }
-
-  @Test
-  void anUpgradedClusterDoesNotSummarize() {
-    simulation.format = LogFormat.VERSION_1_1;
-    enqueue("old", IdOrigin.SERVER);
-    simulation.format = LogFormat.NEWEST;
-    passMinutes(2);
-    assertEquals(AuditStore.Settings.UPGRADED, store.audit().settings());
   }
 
   @Test

@@ -172,8 +172,7 @@ final class Node implements AutoCloseable {
             clock,
             diskWatch::footprint,
             diskWatch::contents,
-            () ->
-                configuration.limits().earlyPurge().scope(store.reader()) == EarlyPurge.Scope.ALL);
+            configuration.limits().earlyPurge()::isEnabled);
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
     zoneWatch =
@@ -228,11 +227,10 @@ final class Node implements AutoCloseable {
     long maxJobs = options.configuration().limits().jobs();
     Map<JobStatus, Long> counts = working.jobCounts();
     EarlyPurge earlyPurge = options.configuration().limits().earlyPurge();
-    // A create purges finished jobs to make its own room. Finding out which ones reads the store.
+    // A create purges finished jobs to make its own room.
     boolean hasRoom =
         JobRoom.of(maxJobs, counts, Set.of()).fits(1)
-            || JobRoom.of(maxJobs, counts, earlyPurge.scope(store.reader()).statuses())
-                .fitsAfterPurge(1);
+            || JobRoom.of(maxJobs, counts, earlyPurge.statuses()).fitsAfterPurge(1);
     return hasRoom ? null : "QUEUE_JOB_LIMIT: " + maxJobs;
   }
 

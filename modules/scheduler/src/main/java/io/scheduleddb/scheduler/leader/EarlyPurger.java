@@ -14,7 +14,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
@@ -96,24 +95,21 @@ public final class EarlyPurger implements LeaderTask {
 
   private static final class Round {
     final Instant began;
-    final boolean isComplete;
     final List<NamespaceName> nearQuota;
     final Set<NamespaceName> swept = new HashSet<>();
-    PurgeStage stage;
+    PurgeStage stage = PurgeStage.EARLIER_OUTPUT;
 
     /// When the round gives way to one that begins with the first stage again.
     Instant yieldsAt = Instant.MAX;
 
-    Round(Instant began, EarlyPurge.Scope scope, List<NamespaceName> nearQuota) {
+    Round(Instant began, List<NamespaceName> nearQuota) {
       this.began = began;
-      this.isComplete = scope == EarlyPurge.Scope.ALL;
       this.nearQuota = nearQuota;
-      this.stage = isComplete ? PurgeStage.EARLIER_OUTPUT : PurgeStage.SUCCESSES;
     }
 
     /// Moves to the next stage, and returns false if there is none.
     boolean advance() {
-      if (!isComplete || stage == PurgeStage.LAST_TRACES) {
+      if (stage == PurgeStage.LAST_TRACES) {
         return false;
       }
       stage = PurgeStage.values()[stage.ordinal() + 1];
@@ -225,7 +221,7 @@ public final class EarlyPurger implements LeaderTask {
       return purgeWindow(sweep, round, now);
     }
     shortages.forgetRequests(now);
-    Duration idle = isUrgent(round) ? URGENT_IDLE : IDLE;
+    Duration idle = isUrgent() ? URGENT_IDLE : IDLE;
     round = null;
     return idle;
   }
@@ -235,9 +231,9 @@ public final class EarlyPurger implements LeaderTask {
       pressureSince = null;
     } else if (pressureSince == null) {
       pressureSince = now;
-      if (options.earlyPurge().scope(reader) == EarlyPurge.Scope.NOTHING) {
+      if (!options.earlyPurge().isEnabled()) {
         Event.of("disk-pressure")
-            .warn("a disk is close to its limit; EARLY_HISTORY_PURGE=on would purge old successes");
+            .warn("a disk is close to its limit; EARLY_HISTORY_PURGE=on would purge old history");
       }
     }
   }
@@ -249,8 +245,7 @@ public final class EarlyPurger implements LeaderTask {
       cursors.clear();
     }
     outputRestsUntil.values().removeIf(end -> !end.isAfter(now));
-    EarlyPurge.Scope scope = options.earlyPurge().scope(reader);
-    if (scope == EarlyPurge.Scope.NOTHING) {
+    if (!options.earlyPurge().isEnabled()) {
       return null;
     }
     List<NamespaceName> nearQuota = shortages.nearQuota();
@@ -258,16 +253,15 @@ public final class EarlyPurger implements LeaderTask {
         nearQuota.stream().filter(shortages::isNearByteQuota).toList();
     nearQuotaSince.keySet().retainAll(Set.copyOf(shortOfBytes));
     shortOfBytes.forEach(each -> nearQuotaSince.putIfAbsent(each, now));
-    return nearQuota.isEmpty() && !isClusterShort() ? null : new Round(now, scope, nearQuota);
+    return nearQuota.isEmpty() && !isClusterShort() ? null : new Round(now, nearQuota);
   }
 
   private boolean isClusterShort() {
     return pressureSince != null || shortages.excessJobs() > 0;
   }
 
-  private boolean isUrgent(Round current) {
-    return current.isComplete
-        && pressureSince != null
+  private boolean isUrgent() {
+    return pressureSince != null
         && (capacity.shortage() != null || replicator.headroom().isInUse());
   }
 
@@ -308,7 +302,7 @@ public final class EarlyPurger implements LeaderTask {
       return pressureSince != null || shortages.isNearByteQuota(namespace);
     }
     Instant patient = current.began.minus(PATIENCE);
-    return isUrgent(current)
+    return isUrgent()
         || (pressureSince != null && pressureSince.isBefore(patient))
         || (nearQuotaSince.getOrDefault(namespace, now).isBefore(patient)
             && shortages.isNearByteQuota(namespace));
@@ -316,8 +310,7 @@ public final class EarlyPurger implements LeaderTask {
 
   private Duration purgeWindow(Sweep sweep, Round current, Instant now) {
     Cursor cursor = cursors.get(sweep);
-    boolean isUrgent =
-        isUrgent(current) || (current.isComplete && shortages.isBeyondQuota(sweep.namespace));
+    boolean isUrgent = isUrgent() || shortages.isBeyondQuota(sweep.namespace);
     Instant before = current.began.minus(isUrgent ? URGENT_MIN_AGE : MIN_AGE);
     // A stack trace frees as much as many executions.
     int rows = sweep.stage == PurgeStage.LAST_TRACES ? WINDOW_ROWS / 5 : WINDOW_ROWS;

@@ -62,8 +62,11 @@ public final class Housekeeper implements LeaderTask {
     AuditStore.Settings settings = audit.settings();
     long bytes = audit.count() * RecordUsageStore.Kind.AUDIT_RECORD.typicalBytes();
     boolean isLarge = bytes > capacity.limitBytes() * AUDIT_SHARE;
-    AuditMode mode = context.options().auditSummaries().mode(settings.firstRelease(), isLarge);
-    if (mode != settings.mode()) {
+    AuditMode mode = context.options().auditSummaries().mode(isLarge);
+    // The first command of a new cluster sets the default mode, so that needs no command.
+    boolean mayBeNew =
+        !context.fence().log().knowsFormat() && settings.equals(AuditStore.Settings.UPGRADED);
+    if (mode != settings.mode() && !(mayBeNew && mode == AuditStore.Settings.NEW.mode())) {
       context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(mode));
       if (isLarge && mode != AuditMode.DETAILED) {
         Event.of("audit-summarized")

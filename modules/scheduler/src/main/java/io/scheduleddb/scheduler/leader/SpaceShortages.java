@@ -40,7 +40,7 @@ final class SpaceShortages {
   /// Up to this many finished jobs are measured. The size of more is estimated from above.
   private static final int MAX_MEASURED_JOBS = 100;
 
-  private static final Set<JobStatus> FINISHED = EarlyPurge.Scope.ALL.statuses();
+  private static final Set<JobStatus> FINISHED = EarlyPurge.ALL.statuses();
 
   private final JobStore.Reader reader;
   private final long jobLimit;

@@ -8,7 +8,6 @@ import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.Map;
@@ -56,10 +55,6 @@ public record JobCapacity(
     var _ = replicator.submit(new HistoryCommand.RequestRoom(more));
   }
 
-  EarlyPurge.Scope scope() {
-    return options.earlyPurge().scope(reader);
-  }
-
   /// Returns the refusal at the limit on jobs.
   ProblemException refusal() {
     Map<JobStatus, Long> counts = reader.counts();
@@ -70,12 +65,12 @@ public record JobCapacity(
             .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
   }
 
-  /// Finding the scope reads the store, so purgeable jobs are counted only if `more` new jobs don't
-  /// fit.
   private JobRoom room(int more) {
     Map<JobStatus, Long> counts = reader.counts();
     JobRoom room = JobRoom.of(options.jobLimit(), counts, Set.of());
-    return room.fits(more) ? room : JobRoom.of(room.limit(), counts, scope().statuses());
+    return room.fits(more)
+        ? room
+        : JobRoom.of(room.limit(), counts, options.earlyPurge().statuses());
   }
 
   private String advice(Map<JobStatus, Long> counts, long jobs) {
@@ -83,12 +78,12 @@ public record JobCapacity(
     long cancelled = counts.getOrDefault(JobStatus.CANCELLED, 0L);
     long failed =
         counts.getOrDefault(JobStatus.FAILED, 0L) + counts.getOrDefault(JobStatus.TIMEOUT, 0L);
-    EarlyPurge.Scope scope = scope();
+    boolean purges = options.earlyPurge().isEnabled();
     String advice = "delete jobs or raise QUEUE_JOB_LIMIT";
-    if (completed > 0 && scope == EarlyPurge.Scope.NOTHING) {
+    if (completed > 0 && !purges) {
       advice = "set EARLY_HISTORY_PURGE=on or keep_completed, " + advice;
-    } else if (cancelled > 0 && scope != EarlyPurge.Scope.ALL) {
-      advice = "set EARLY_HISTORY_PURGE=all, " + advice;
+    } else if (cancelled > 0 && !purges) {
+      advice = "set EARLY_HISTORY_PURGE=on, " + advice;
     } else if (completed > 0) {
       advice += ", or retry when completed one-time jobs are a minute old";
     }

@@ -8,7 +8,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SettingsCheck;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +34,6 @@ final class JobCreator {
   private static final Duration REST = Duration.ofMillis(200);
 
   private final InstantSource clock;
-  private final CachedValue<EarlyPurge.Scope> cachedScope;
   private final JobCapacity capacity;
   private final Replicator replicator;
 
@@ -46,7 +44,6 @@ final class JobCreator {
 
   JobCreator(JobCapacity capacity, InstantSource clock) {
     this.clock = clock;
-    this.cachedScope = new CachedValue<>(Duration.ofSeconds(10), clock, capacity::scope);
     this.capacity = capacity;
     this.replicator = capacity.replicator();
   }
@@ -54,19 +51,17 @@ final class JobCreator {
   /// @param drafts the jobs that `proposal` may add, which are in one namespace
   /// @throws ProblemException if the cluster is full, and purging can't change that
   <R> CompletableFuture<R> create(List<JobDraft> drafts, Supplier<CompletableFuture<R>> proposal) {
-    EarlyPurge.Scope scope = cachedScope.now();
-    boolean includesCancelled = scope == EarlyPurge.Scope.ALL;
     int excess = capacity.check(drafts.size());
     CompletableFuture<R> reply =
         excess == 0
             ? proposal.get()
-            : makeRoomInCluster(new MakeRoom(null, excess, includesCancelled), drafts.size())
+            : makeRoomInCluster(new MakeRoom(null, excess, true), drafts.size())
                 .thenCompose(_ -> proposal.get());
     return reply.exceptionallyCompose(failure ->
         (isAtMaxJobs(failure) || mayLackPredecessor(drafts, failure))
-                && scope != EarlyPurge.Scope.NOTHING
+                && capacity.options().earlyPurge().isEnabled()
             ? repeat(
-                new MakeRoom(drafts.getFirst().namespace(), drafts.size(), includesCancelled),
+                new MakeRoom(drafts.getFirst().namespace(), drafts.size(), true),
                 proposal,
                 MAX_REPEATS)
             : CompletableFuture.failedFuture(failure));
@@ -105,7 +100,7 @@ final class JobCreator {
     return Objects.requireNonNull(reply.get()).whenComplete((_, _) -> repeating.decrementAndGet());
   }
 
-  /// Completes with whether there is room now. 
+  /// Completes with whether there is room now.
   private static CompletableFuture<Boolean> hasMadeRoom(CompletableFuture<Reply> reply) {
     return reply.thenApply(Reply.Done.class::isInstance);
   }

@@ -32,7 +32,6 @@ import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.schedule.ScheduleCalculator;
-import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.DeletedTimes;
@@ -201,10 +200,10 @@ public final class ReplicatedJobService implements JobService {
     commandClient.submit(new JobCommand.UseKey(key));
   }
 
-  /// A cluster that hasn't opted in to all of early purging keeps its marks.
+  /// A cluster without early purging keeps its marks.
   @Override
   public void confirm(List<String> keys) {
-    if (options.earlyPurge().scope(reader) == EarlyPurge.Scope.ALL) {
+    if (options.earlyPurge().isEnabled()) {
       commandClient.submit(new HistoryCommand.ConfirmCreates(keys));
     }
   }

@@ -37,7 +37,7 @@ public final class GateDetector implements Predicate<String> {
           "RevivedJobsTest#anImmediateRedeliveryKeepsTheStatusDuringARollingUpgrade",
           "RepeatedRunTest#aJoinKeepsWaitingDuringARollingUpgrade",
           "RepeatedRunTest#aJobThatLeavesTheGraphKeepsWaitingDuringARollingUpgrade",
-          "HistoryBudgetTest#aClusterFromRelease12PurgesOnlySuccessesUntilItOptsIn",
+          "HistoryBudgetTest#aClusterFromRelease12PurgesAndSummarizesLikeANewOne",
           "HistoryBudgetTest#aByteQuotaPurgesFailuresDuringARollingUpgrade",
           "ResumableRulesUpgradeTest#aSleeperWakesDuringAPauseWithTheNewPayload",
           "ResumableRulesUpgradeTest#aLeaseStoresNoStepAfterANewHandler",

@@ -288,8 +288,8 @@ public record Configuration(
             Duration.ofHours(720),
             Duration.ofMinutes(1),
             Duration.ofDays(3660)),
-        settings.choice(Setting.EARLY_HISTORY_PURGE, EarlyPurge.AUTO, EarlyPurge.class),
-        settings.choice(Setting.AUDIT_SUMMARIES, AuditSummaries.AUTO, AuditSummaries.class),
+        settings.choice(Setting.EARLY_HISTORY_PURGE, EarlyPurge.ON, EarlyPurge.class),
+        settings.choice(Setting.AUDIT_SUMMARIES, AuditSummaries.ON, AuditSummaries.class),
         settings.duration(
             Setting.AUDIT_RETENTION,
             Duration.ofHours(720),

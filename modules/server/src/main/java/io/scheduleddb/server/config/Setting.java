@@ -132,14 +132,14 @@ public enum Setting {
   EXECUTION_HISTORY_RETENTION(
       "how long finished jobs and the execution history are kept; default 720h"),
   EARLY_HISTORY_PURGE(
-      "purge the least valuable history when space runs short: all, on, off or auto; default auto,"
-          + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
+      "purge the least valuable history when space runs short: on or off; auto and all mean on;"
+          + " default on"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
   BACKUP_MAX_AGE("the age from which the last backup is overdue; default: no backup is expected"),
   AUDIT_SUMMARIES(
-      "summarize creates with generated IDs once the audit log is large: all, on, off or auto, or"
-          + " extended to include events and changes of existing jobs; default auto,"
-          + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
+      "summarize creates with generated IDs once the audit log is large: on or off, or"
+          + " extended to include events and changes of existing jobs; auto and all mean on;"
+          + " default on"),
   MAX_EXECUTION_ATTEMPTS(
       "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"
           + " in three days"),

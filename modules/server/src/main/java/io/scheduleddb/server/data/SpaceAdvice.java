@@ -19,7 +19,7 @@ final class SpaceAdvice {
     String forHistory =
         purgesAll
             ? "early purging keeps failures, so delete failed jobs or shorten EXECUTION_HISTORY_RETENTION"
-            : "set EARLY_HISTORY_PURGE=all, delete finished jobs, or shorten EXECUTION_HISTORY_RETENTION";
+            : "set EARLY_HISTORY_PURGE=on, delete finished jobs, or shorten EXECUTION_HISTORY_RETENTION";
     String largest =
         Stream.of(
                 new Part(
