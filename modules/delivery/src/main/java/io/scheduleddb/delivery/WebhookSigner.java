@@ -24,7 +24,8 @@ final class WebhookSigner {
   static List<Header> signature(
       Delivery delivery, byte[] body, Instant now, List<SigningKey> keys) {
     byte[] head =
-        (delivery.webhookId() + "." + now.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8);
+        (delivery.executionId() + "." + now.getEpochSecond() + ".")
+            .getBytes(StandardCharsets.UTF_8);
     byte[] content = Arrays.copyOf(head, head.length + body.length);
     System.arraycopy(body, 0, content, head.length, body.length);
     List<String> all = new ArrayList<>();

@@ -75,7 +75,7 @@ class CallDelegationTest {
   }
 
   private SimulatedCallSender.@Nullable Response receive(SimulatedNode node, Delivery delivery) {
-    arrivals.add(new Arrival(node, delivery.webhookId(), cluster.now()));
+    arrivals.add(new Arrival(node, delivery.executionId(), cluster.now()));
     boolean hangs = delivery.job().value().startsWith("hangs") && arrivals.size() == 1;
     return hangs ? null : new SimulatedCallSender.Response(200, Duration.ofMillis(3));
   }
@@ -204,7 +204,7 @@ class CallDelegationTest {
     called();
     cluster.receiver =
         (node, delivery) -> {
-          arrivals.add(new Arrival(node, delivery.webhookId(), cluster.now()));
+          arrivals.add(new Arrival(node, delivery.executionId(), cluster.now()));
           return new SimulatedCallSender.Response(200, Duration.ofSeconds(5));
         };
 

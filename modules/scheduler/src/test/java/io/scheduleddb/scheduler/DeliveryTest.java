@@ -186,7 +186,7 @@ class DeliveryTest {
     simulation.advance(SECOND);
     assertEquals(2, simulation.arrivals("a").size());
     var deliveries = simulation.deliveries();
-    assertEquals(deliveries.get(0).webhookId(), deliveries.get(1).webhookId());
+    assertEquals(deliveries.get(0).executionId(), deliveries.get(1).executionId());
     assertTrue(deliveries.get(1).fence() > deliveries.get(0).fence());
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
   }

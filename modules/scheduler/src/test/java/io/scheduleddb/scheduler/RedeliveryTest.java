@@ -111,7 +111,7 @@ class RedeliveryTest {
     assertEquals("mended", execution.reason());
     assertEquals(List.of(1, 2), execution.attempts().stream().map(Attempt::number).toList());
     List<Delivery> made = simulation.deliveries();
-    assertEquals(made.getFirst().webhookId(), made.getLast().webhookId());
+    assertEquals(made.getFirst().executionId(), made.getLast().executionId());
     advance(10);
     assertEquals(Outcome.COMPLETED, execution("r", in(20)).outcome(), "the schedule goes on");
   }

@@ -112,7 +112,7 @@ class RestorationTest {
       Delivery again = restored.deliveries().getFirst();
       Delivery first =
           old.deliveries().stream().filter(d -> d.due().equals(in(30))).findFirst().orElseThrow();
-      assertEquals(first.webhookId(), again.webhookId());
+      assertEquals(first.executionId(), again.executionId());
       long highest = old.deliveries().stream().mapToLong(Delivery::fence).max().orElseThrow();
       assertTrue(again.fence() > highest, again.fence() + " after " + highest);
       assertTrue(restored.deliveries().stream().allMatch(d -> d.fence() > FIRST.index()));
@@ -272,8 +272,8 @@ class RestorationTest {
       restored.advance(Duration.ofSeconds(300));
       assertEquals(dues, dues(restored, "r"));
       assertEquals(
-          old.deliveries().subList(0, 3).stream().map(Delivery::webhookId).toList(),
-          restored.deliveries().stream().map(Delivery::webhookId).toList());
+          old.deliveries().subList(0, 3).stream().map(Delivery::executionId).toList(),
+          restored.deliveries().stream().map(Delivery::executionId).toList());
     }
   }
 

@@ -92,7 +92,7 @@ class RetryNowTest {
     advance(3_600);
     assertEquals(List.of(in(1), in(20).plusMillis(1)), simulation.arrivals("a"));
     assertEquals(List.of(1, 2), attempts());
-    assertEquals(1, simulation.deliveries().stream().map(Delivery::webhookId).distinct().count());
+    assertEquals(1, simulation.deliveries().stream().map(Delivery::executionId).distinct().count());
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("a"));
     assertNull(pending());
     assertTrue(refusal().endsWith("it is completed"));

@@ -92,7 +92,7 @@ public interface CallSender extends AutoCloseable {
   /// A call to make.
   ///
   /// @param due the scheduled time of the execution
-  /// @param webhookId the stable ID of the execution
+  /// @param executionId the stable ID of the execution
   /// @param fence the leader's log index when it started the call
   /// @param trace the trace context to send to the receiver, or null
   /// @param queue the name of the job's queue, or null
@@ -107,7 +107,7 @@ public interface CallSender extends AutoCloseable {
       Target.Http target,
       Instant due,
       int attempt,
-      String webhookId,
+      String executionId,
       long fence,
       @Nullable TraceContext trace,
       @Nullable String queue,
@@ -128,12 +128,24 @@ public interface CallSender extends AutoCloseable {
         Target.Http target,
         Instant due,
         int attempt,
-        String webhookId,
+        String executionId,
         long fence,
         @Nullable TraceContext trace) {
       this(
-          job, recurring, target, due, attempt, webhookId, fence, trace, null, List.of(), List.of(),
-          false, null, null);
+          job,
+          recurring,
+          target,
+          due,
+          attempt,
+          executionId,
+          fence,
+          trace,
+          null,
+          List.of(),
+          List.of(),
+          false,
+          null,
+          null);
     }
 
     /// Returns a copy with a different target.
@@ -144,7 +156,7 @@ public interface CallSender extends AutoCloseable {
           other,
           due,
           attempt,
-          webhookId,
+          executionId,
           fence,
           trace,
           queue,
@@ -159,8 +171,20 @@ public interface CallSender extends AutoCloseable {
     /// resolved, and `secrets` are the signing secrets.
     public Delivery with(Target.Http other, List<String> secrets) {
       return new Delivery(
-          job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,
-          true, callback, after);
+          job,
+          recurring,
+          other,
+          due,
+          attempt,
+          executionId,
+          fence,
+          trace,
+          queue,
+          secrets,
+          others,
+          true,
+          callback,
+          after);
     }
   }
 }

@@ -44,14 +44,14 @@ public record LogUrlTemplate(String text) {
   }
 
   /// Returns the link for an attempt, with percent-encoded values.
-  public String expand(JobId job, String webhookId, Attempt attempt, @Nullable String handler) {
+  public String expand(JobId job, String executionId, Attempt attempt, @Nullable String handler) {
     Instant from = attempt.result().startedAt().minus(MARGIN);
     Instant to = attempt.result().endedAt().plus(MARGIN);
     List<Object> values =
         List.of(
             job.name(),
             job.namespace(),
-            webhookId,
+            executionId,
             attempt.number(),
             Objects.toString(handler, ""),
             Objects.toString(attempt.worker(), ""),

@@ -64,7 +64,7 @@ public final class RequestHeaders {
     if (userAgent != null) {
       addIfAbsent(headers, "User-Agent", userAgent);
     }
-    addIfAbsent(headers, "Idempotency-Key", '"' + delivery.webhookId() + '"');
+    addIfAbsent(headers, "Idempotency-Key", '"' + delivery.executionId() + '"');
     if (delivery.trace() != null) {
       headers.add(new Header("traceparent", delivery.trace().traceparent()));
     }
@@ -97,7 +97,7 @@ public final class RequestHeaders {
   /// Returns the Standard Webhooks 1.0 headers that the signature covers.
   private static List<Header> webhook(Delivery delivery, Instant now) {
     return List.of(
-        new Header("webhook-id", delivery.webhookId()),
+        new Header("webhook-id", delivery.executionId()),
         new Header("webhook-timestamp", Long.toString(now.getEpochSecond())));
   }
 

@@ -201,5 +201,5 @@ public interface ExecutionService {
   record Statistics(ExecutionSeries series, boolean complete) {}
 
   /// The result of a test call.
-  record TestCall(String webhookId, CallPreview call, Attempt.Result result) {}
+  record TestCall(String executionId, CallPreview call, Attempt.Result result) {}
 }

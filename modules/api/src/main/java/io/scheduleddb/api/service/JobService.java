@@ -204,7 +204,7 @@ public interface JobService {
   Telemetry.Vitals vitals();
 
   /// Returns the `webhook-id` that all attempts of an execution share.
-  String webhookId(JobId id, Instant due);
+  String executionId(JobId id, Instant due);
 
   /// One page of a list. `more` is true if another page follows.
   record Page<T>(List<T> items, boolean more) {

@@ -71,7 +71,7 @@ final class DeliveryCodec {
     out.maybeText(18, OAuthClient.textOrNull(target.proof().oauth()));
     out.time(10, delivery.due());
     out.number(11, delivery.attempt());
-    out.text(12, delivery.webhookId());
+    out.text(12, delivery.executionId());
     out.number(13, delivery.fence());
     out.maybeText(14, trace == null ? null : trace.traceparent());
     delivery.signing().forEach(secret -> out.maybeText(15, secret));
@@ -98,7 +98,7 @@ final class DeliveryCodec {
     @Nullable OAuthClient oauth = null;
     Instant due = Instant.EPOCH;
     int attempt = 0;
-    String webhookId = "";
+    String executionId = "";
     long fence = 0;
     @Nullable String trace = null;
     @Nullable String queue = null;
@@ -122,7 +122,7 @@ final class DeliveryCodec {
         case 9 -> audience = in.text();
         case 10 -> due = in.time();
         case 11 -> attempt = in.small();
-        case 12 -> webhookId = in.text();
+        case 12 -> executionId = in.text();
         case 13 -> fence = in.number();
         case 14 -> trace = in.text();
         case 15 -> signing.add(in.text());
@@ -144,7 +144,7 @@ final class DeliveryCodec {
         target,
         due,
         attempt,
-        webhookId,
+        executionId,
         fence,
         trace == null ? null : TraceContext.parse(trace),
         queue,

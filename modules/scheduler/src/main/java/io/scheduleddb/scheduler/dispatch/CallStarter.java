@@ -8,10 +8,10 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import java.time.InstantSource;
 import java.util.List;
@@ -61,7 +61,7 @@ public record CallStarter(
         inputs.applyTo((Target.Http) job.spec().target()),
         entry.due(),
         entry.attempt(),
-        WebhookIds.of(job.id(), entry.due()),
+        ExecutionIdFactory.of(job.id(), entry.due()),
         flight.fence(),
         trace,
         job.spec().placement().queue(),

@@ -16,7 +16,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.WorkerPresence;
@@ -197,7 +197,8 @@ final class IdleRules {
         new JobFilter(
             Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS, JobStatus.PAUSED),
             false,
-            Map.of(ParentLink.LABEL, WebhookIds.of(parent.job().id(), parent.entry().due())));
+            Map.of(
+                ParentLink.LABEL, ExecutionIdFactory.of(parent.job().id(), parent.entry().due())));
     Idle all = null;
     for (Job child : reader.jobs(filter, parent.job().number(), MAX_CHILDREN)) {
       SlotEntry entry = OpenExecutions.of(reader, child.number()).first();

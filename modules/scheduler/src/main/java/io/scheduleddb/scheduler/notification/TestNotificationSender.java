@@ -9,8 +9,8 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.service.NotificationService.TestEvent;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.coordination.TestCallLimiter;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,6 +55,7 @@ public final class TestNotificationSender {
         new NotificationRequests(origin, TIMEOUT).of(message, to.destination, to.signingSecret);
     return calls.call(
         namespace,
-        new CallSender.Delivery(id, false, target, now, 1, WebhookIds.of(id, now), 0, null));
+        new CallSender.Delivery(
+            id, false, target, now, 1, ExecutionIdFactory.of(id, now), 0, null));
   }
 }

@@ -14,8 +14,8 @@ import io.scheduleddb.api.service.ExecutionService.AttemptRequest;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.PastSpecStore;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,7 +83,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
         inputs.applyTo(target),
         due,
         attempt,
-        WebhookIds.of(spec.id(), due),
+        ExecutionIdFactory.of(spec.id(), due),
         fence,
         null,
         spec.placement().queue(),

@@ -36,8 +36,8 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
@@ -443,7 +443,8 @@ public final class ReplicatedJobService implements JobService {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     List<JobDraft> drafts = List.of(draft);
     var proposal =
-        commandClient.proposal(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+        commandClient.proposal(
+            replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
     return CommandClient.await(
         (needsRoom ? creator.create(drafts, proposal) : proposal.get())::join);
   }
@@ -689,8 +690,8 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public String webhookId(JobId id, Instant due) {
-    return WebhookIds.of(id, due.truncatedTo(ChronoUnit.MILLIS));
+  public String executionId(JobId id, Instant due) {
+    return ExecutionIdFactory.of(id, due.truncatedTo(ChronoUnit.MILLIS));
   }
 
   @Override

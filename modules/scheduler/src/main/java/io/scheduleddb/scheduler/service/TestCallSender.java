@@ -76,7 +76,7 @@ public final class TestCallSender {
             0);
     Attempt.Result result = calls.call(namespace, delivery);
     return new ExecutionService.TestCall(
-        delivery.webhookId(), CallPreview.of(delivery, result.startedAt()), result);
+        delivery.executionId(), CallPreview.of(delivery, result.startedAt()), result);
   }
 
   /// Returns the namespace's `call_rate` if that is lower than [#MAX_RATE].

@@ -22,7 +22,7 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.StoredSize;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -193,7 +193,7 @@ final class ChildCreation {
     String identity =
         String.join(
             "\0",
-            WebhookIds.of(parent.id(), steps.lease().due()),
+            ExecutionIdFactory.of(parent.id(), steps.lease().due()),
             parent.createdAt().toString(),
             Integer.toString(steps.records().state().restarts),
             group.name(),
@@ -210,7 +210,7 @@ final class ChildCreation {
 
   private static JobSpec asChild(JobSpec spec, JobId id, LeasedSteps steps) {
     SortedMap<String, String> labels = new TreeMap<>(spec.labels());
-    labels.put(ParentLink.LABEL, WebhookIds.of(steps.job().id(), steps.lease().due()));
+    labels.put(ParentLink.LABEL, ExecutionIdFactory.of(steps.job().id(), steps.lease().due()));
     return new JobSpec(
         id,
         spec.schedule(),

@@ -6,7 +6,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.step.StepOperation.Kind;
 import io.scheduleddb.api.step.StoredStep;
-import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.PendingCancellation;
@@ -127,7 +127,7 @@ final class StepOperations {
             && reachesEarlierChildren(context);
     StepOperation.Scope scope =
         new StepOperation.Scope(
-            WebhookIds.of(job.id(), records.due()),
+            ExecutionIdFactory.of(job.id(), records.due()),
             spansRestarts ? StepOperation.Scope.ALL_GENERATIONS : records.state().generation,
             groups.stream().map(StoredStep::name).toList(),
             index);

@@ -305,8 +305,8 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public String webhookId(JobId id, Instant due) {
-    return jobs.all().webhookId(id, due);
+  public String executionId(JobId id, Instant due) {
+    return jobs.all().executionId(id, due);
   }
 
   @Override

@@ -10,7 +10,7 @@ public final class ExecutionIds {
 
   private ExecutionIds() {}
 
-  /// Writes `execution_id`, and `webhook_id` for older clients.
+  /// Writes `execution_id`, and `webhook_id`, which the SDKs and the CLI of 1.5 read.
   public static JsonBuffer write(String id, JsonBuffer out) {
     return out.name("execution_id").text(id).name("webhook_id").text(id);
   }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// @param settings has the templates of links
 public record ExecutionDetailsWriter(
     ExecutionService.Snapshot snapshot,
-    String webhookId,
+    String executionId,
     ExecutionDetails details,
     CallSettings settings) {
   /// Writes the execution as an unclosed object.
   public JsonBuffer open(JsonBuffer out) {
-    ExecutionWriter.open(snapshot, webhookId, this::write, out);
+    ExecutionWriter.open(snapshot, executionId, this::write, out);
     Execution execution = snapshot.execution();
     if (execution.outcome() == Outcome.COMPLETED && !execution.attempts().isEmpty()) {
       ExecutionDetails.OfAttempt last =
@@ -91,7 +91,7 @@ public record ExecutionDetailsWriter(
       out.name("details_omitted").bool(true);
     } else if (settings.logUrl() != null) {
       out.name("log_url")
-          .text(settings.logUrl().expand(snapshot.id(), webhookId, attempt, handler));
+          .text(settings.logUrl().expand(snapshot.id(), executionId, attempt, handler));
     }
   }
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class ExecutionWriter {
   private ExecutionWriter() {}
 
-  public static void write(Execution execution, String webhookId, JsonBuffer out) {
-    open(execution, webhookId, out).close('}');
+  public static void write(Execution execution, String executionId, JsonBuffer out) {
+    open(execution, executionId, out).close('}');
   }
 
   /// Writes when an execution with steps or suspensions started, which its attempts don't show.
@@ -26,25 +26,25 @@ public final class ExecutionWriter {
   }
 
   /// Writes an execution as an unclosed object.
-  public static JsonBuffer open(Execution execution, String webhookId, JsonBuffer out) {
-    writeMembers(execution, webhookId, (_, _) -> {}, out.open('{'));
+  public static JsonBuffer open(Execution execution, String executionId, JsonBuffer out) {
+    writeMembers(execution, executionId, (_, _) -> {}, out.open('{'));
     return out;
   }
 
   /// Writes an execution with its job's ID and its state, as an unclosed object.
   public static JsonBuffer open(
-      ExecutionService.Snapshot snapshot, String webhookId, JsonBuffer out) {
-    return open(snapshot, webhookId, (_, _) -> {}, out);
+      ExecutionService.Snapshot snapshot, String executionId, JsonBuffer out) {
+    return open(snapshot, executionId, (_, _) -> {}, out);
   }
 
   /// @param details writes further members of each attempt
   static JsonBuffer open(
       ExecutionService.Snapshot snapshot,
-      String webhookId,
+      String executionId,
       BiConsumer<Attempt, JsonBuffer> details,
       JsonBuffer out) {
     LocalNames.write("job_id", snapshot.id().value(), out.open('{'));
-    writeMembers(snapshot.execution(), webhookId, details, out);
+    writeMembers(snapshot.execution(), executionId, details, out);
     if (snapshot.execution().outcome() != null) {
       out.name("state").text(snapshot.execution().outcome().text());
     }
@@ -81,11 +81,11 @@ public final class ExecutionWriter {
 
   private static void writeMembers(
       Execution execution,
-      String webhookId,
+      String executionId,
       BiConsumer<Attempt, JsonBuffer> details,
       JsonBuffer out) {
     out.name("scheduled_at").instant(execution.due());
-    ExecutionIds.write(webhookId, out);
+    ExecutionIds.write(executionId, out);
     out.name("origin").text(execution.origin().text());
     if (execution.outcome() != null) {
       out.name("outcome").text(execution.outcome().text());

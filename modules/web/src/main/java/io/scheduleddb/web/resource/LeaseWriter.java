@@ -75,7 +75,7 @@ public record LeaseWriter(JobService jobs) {
   }
 
   private void execution(JobId job, Instant due, int attempt, JsonBuffer out) {
-    ExecutionIds.write(jobs.webhookId(job, due), LocalNames.write("job_id", job.value(), out));
+    ExecutionIds.write(jobs.executionId(job, due), LocalNames.write("job_id", job.value(), out));
     out.name("scheduled_at").instant(due).name("attempt").number(attempt);
   }
 

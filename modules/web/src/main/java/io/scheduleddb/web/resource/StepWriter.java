@@ -103,9 +103,9 @@ public final class StepWriter {
   }
 
   /// Writes the member `parent`.
-  public static void write(ParentLink parent, String webhookId, JsonBuffer out) {
+  public static void write(ParentLink parent, String executionId, JsonBuffer out) {
     out.name("parent").open('{').name("job_id").text(parent.id().name());
-    ExecutionIds.write(webhookId, out).name("scheduled_at").instant(parent.due());
+    ExecutionIds.write(executionId, out).name("scheduled_at").instant(parent.due());
     writeName("group", parent.group(), out);
     out.name("key").text(parent.key()).close('}');
   }

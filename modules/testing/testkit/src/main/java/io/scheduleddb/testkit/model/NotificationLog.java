@@ -78,7 +78,7 @@ public final class NotificationLog {
   /// Records a call that is answered with `status`, and returns its notification.
   public SentNotification arrive(CallSender.Delivery call, int status) {
     SentNotification sent =
-        Objects.requireNonNull(byKey.get(new Key(call.job(), call.due())), call.webhookId());
+        Objects.requireNonNull(byKey.get(new Key(call.job(), call.due())), call.executionId());
     sent.arrive(SeenNotification.of(call), status);
     return sent;
   }

@@ -65,7 +65,7 @@ public record SeenNotification(
     String job = Json.text(labels, "job_id");
     boolean firing = alert.containsKey("startsAt");
     return new SeenNotification(
-        delivery.webhookId(),
+        delivery.executionId(),
         firing ? text(Json.child(alert, "annotations"), "event") : "recovered",
         job == null ? null : new NamespaceName(text(labels, "job_namespace")).qualify(job),
         Instant.parse(text(alert, firing ? "startsAt" : "endsAt")),
@@ -78,7 +78,7 @@ public record SeenNotification(
     Map<String, @Nullable Object> payload = Json.child(event, "payload");
     boolean trigger = text(event, "event_action").equals("trigger");
     return new SeenNotification(
-        delivery.webhookId(),
+        delivery.executionId(),
         trigger ? text(payload, "class") : "recovered",
         key[1].equals("job") ? key[2] : null,
         trigger ? Instant.parse(text(payload, "timestamp")) : delivery.due(),

@@ -18,15 +18,15 @@ final class StableIdAndFence extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     ExecutionKey execution = new ExecutionKey(call.delivery().job().value(), call.due());
-    ExecutionKey known = ids.putIfAbsent(call.delivery().webhookId(), execution);
+    ExecutionKey known = ids.putIfAbsent(call.delivery().executionId(), execution);
     check(
         known == null || known.equals(execution), "two occurrences have the same webhook-id", call);
     List<SeenCall> before = history.calls().arrivals(call.due());
     int repeats = 0;
     for (SeenCall earlier : before) {
-      String id = earlier.delivery().webhookId();
+      String id = earlier.delivery().executionId();
       check(
-          id.equals(call.delivery().webhookId()),
+          id.equals(call.delivery().executionId()),
           "the webhook-id changed between attempts",
           earlier,
           call);

@@ -55,15 +55,15 @@ public final class ExecutionEndpoints {
         && snapshot.execution().attempts().stream().noneMatch(it -> it.number() == attempt)) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "the execution has no attempt " + attempt);
     }
-    String webhookId =
-        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
+    String executionId =
+        exchange.parts().scheduling().executionId(snapshot.id(), snapshot.execution().due());
     JsonBuffer out =
-        new ExecutionDetailsWriter(snapshot, webhookId, details, exchange.parts().calls())
+        new ExecutionDetailsWriter(snapshot, executionId, details, exchange.parts().calls())
             .open(new JsonBuffer());
     ParentLink parent = details.parent();
     if (parent != null) {
       StepWriter.write(
-          parent, exchange.parts().scheduling().webhookId(parent.id(), parent.due()), out);
+          parent, exchange.parts().scheduling().executionId(parent.id(), parent.due()), out);
     }
     if (request != null) {
       AttemptRequestWriter.write(request, out);
@@ -130,9 +130,9 @@ public final class ExecutionEndpoints {
   }
 
   private static JsonBuffer open(ApiRequest exchange, Snapshot snapshot) {
-    String webhookId =
-        exchange.parts().scheduling().webhookId(snapshot.id(), snapshot.execution().due());
-    return ExecutionWriter.open(snapshot, webhookId, new JsonBuffer());
+    String executionId =
+        exchange.parts().scheduling().executionId(snapshot.id(), snapshot.execution().due());
+    return ExecutionWriter.open(snapshot, executionId, new JsonBuffer());
   }
 
   /// Returns the scheduled time of the execution in the path, which has either that time or the
@@ -147,7 +147,7 @@ public final class ExecutionEndpoints {
         return TimeParser.instant(name);
       }
       Instant due = Instant.ofEpochMilli(Long.parseLong(name.substring(at + 1)));
-      if (exchange.parts().scheduling().webhookId(id, due).equals(ExecutionIds.canonical(name))) {
+      if (exchange.parts().scheduling().executionId(id, due).equals(ExecutionIds.canonical(name))) {
         return due;
       }
       if (at > 0) {

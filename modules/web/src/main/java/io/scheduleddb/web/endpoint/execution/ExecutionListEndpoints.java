@@ -33,7 +33,7 @@ public final class ExecutionListEndpoints {
     return new ListResponse<Snapshot, String>(
             out -> out.name("executions"),
             (it, out) -> {
-              ExecutionWriter.open(it, jobs.webhookId(it.id(), it.execution().due()), out);
+              ExecutionWriter.open(it, jobs.executionId(it.id(), it.execution().due()), out);
               write(executions.subject(it), executions.payload(it), out);
               ExecutionWriter.writeFirstStart(steps.startedAt(it.job(), it.execution().due()), out);
               out.close('}');

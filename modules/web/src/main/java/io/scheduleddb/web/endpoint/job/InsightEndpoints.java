@@ -51,9 +51,9 @@ public final class InsightEndpoints {
     writeNeighbor("after", explanation.after(), local, out);
     if (explanation.execution() != null) {
       out.name("execution");
-      String webhookId =
-          exchange.parts().scheduling().webhookId(explanation.job().id(), explanation.at());
-      ExecutionWriter.write(explanation.execution(), webhookId, out);
+      String executionId =
+          exchange.parts().scheduling().executionId(explanation.job().id(), explanation.at());
+      ExecutionWriter.write(explanation.execution(), executionId, out);
     }
     return ApiResponse.ok(out.close('}'));
   }

@@ -144,7 +144,7 @@ public final class JobControlEndpoints {
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", placed.job().id().value(), out);
     out.name("scheduled_at").instant(placed.due());
-    ExecutionIds.write(scheduling.webhookId(placed.job().id(), placed.due()), out);
+    ExecutionIds.write(scheduling.executionId(placed.job().id(), placed.due()), out);
     out.name("origin").text(placed.origin().text());
     if (retryPending) {
       out.name("retry_pending").bool(true);

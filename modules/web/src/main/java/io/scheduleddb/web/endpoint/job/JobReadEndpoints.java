@@ -100,7 +100,7 @@ public final class JobReadEndpoints {
     return new ListResponse<Execution, Instant>(
             out -> LocalNames.write("job_id", id.value(), out).name("executions"),
             (it, out) -> {
-              ExecutionWriter.open(it, scheduling.webhookId(id, it.due()), out);
+              ExecutionWriter.open(it, scheduling.executionId(id, it.due()), out);
               ExecutionWriter.writeFirstStart(steps.startedAt(job, it.due()), out).close('}');
             },
             Cursor::of)

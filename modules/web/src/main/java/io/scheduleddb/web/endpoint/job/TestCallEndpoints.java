@@ -28,7 +28,7 @@ public final class TestCallEndpoints {
     exchange.note(spec.id().value());
     JsonBuffer out =
         new JsonBuffer().open('{').name("delivered").bool(test.result().errorType() == null);
-    ExecutionWriter.writeResult(test.result(), ExecutionIds.write(test.webhookId(), out));
+    ExecutionWriter.writeResult(test.result(), ExecutionIds.write(test.executionId(), out));
     AttemptRequestWriter.write(
         new ExecutionService.AttemptRequest(1, true, test.call(), false, true), out);
     return review.warned(ApiResponse.ok(out.close('}')));

@@ -7,8 +7,8 @@ import java.time.Instant;
 /// Periods in the job ID are encoded as `%2E`, because Standard Webhooks forbids them in a
 /// `webhook-id`. The slash after a namespace is encoded as `%2F`, so that the ID can be used in a
 /// path.
-public final class WebhookIds {
-  private WebhookIds() {}
+public final class ExecutionIdFactory {
+  private ExecutionIdFactory() {}
 
   public static String of(JobId job, Instant due) {
     return job.value().replace(".", "%2E").replace("/", "%2F") + "@" + due.toEpochMilli();
