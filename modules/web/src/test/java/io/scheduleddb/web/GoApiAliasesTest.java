@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Tests requests of the legacy API, whose job types are `unico` and `recurrente`.
-class OlderClientsTest {
+/// Tests requests of the original Go implementation, whose job types are `unico` and `recurrente`.
+class GoApiAliasesTest {
   private static final Instant NINE = Instant.parse("2030-01-01T09:00:00Z");
 
   private static JobDraft read(String json) {
