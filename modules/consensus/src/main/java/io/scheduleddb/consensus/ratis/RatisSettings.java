@@ -171,7 +171,6 @@ public final class RatisSettings {
             types.contains(GrpcServices.Type.SERVER)
                 ? builder
                     .executor(requests)
-                    .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
                     .intercept(new ShutdownReplyFilter(isMember))
                     .intercept(

@@ -53,8 +53,6 @@ import org.slf4j.LoggerFactory;
 /// Ratis also requests a snapshot in one case where this node isn't actually behind: this node has
 /// the first entry of the leader's log, but the leader has dropped the preceding entry, which the
 /// leader needs for Raft's consistency check. This node then reports its own store as the snapshot.
-/// However, a store that ends right before the leader's first entry does need a copy
-/// ([SnapshotNotificationFilter]).
 ///
 /// ## When the leader changes
 ///
