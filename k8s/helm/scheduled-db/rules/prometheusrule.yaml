@@ -1,4 +1,4 @@
-# Generated from k8s/base/monitoring/prometheus/rules. To regenerate: scripts/test -Dgolden.update
+# Generated from k8s/base/monitoring/prometheus/rules. To regenerate: scripts/generate
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

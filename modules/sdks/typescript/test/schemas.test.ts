@@ -7,7 +7,7 @@ import { renderSchemaTypes } from './support/schema-types.js';
 
 it('the types match openapi.yaml', () => {
   const isCurrent = readFileSync(`${PACKAGE}src/api/schemas.ts`, 'utf8') === renderSchemaTypes();
-  assert.ok(isCurrent, 'src/api/schemas.ts is out of date. Run: GOLDEN_UPDATE=true scripts/test-typescript');
+  assert.ok(isCurrent, 'src/api/schemas.ts is out of date. Run: scripts/generate');
 });
 
 // The compiler checks that the types accept what the manual shows, and reject mistakes.

@@ -1,4 +1,4 @@
-// Generated from openapi.yaml. To update it, run: GOLDEN_UPDATE=true scripts/test-typescript
+// Generated from openapi.yaml. To update it, run: scripts/generate
 
 export interface Preview {
   /** The job, without its status, timestamps and revision. For a replacement, it shows the current retry or sleep */

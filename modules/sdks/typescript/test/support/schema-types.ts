@@ -51,7 +51,7 @@ export function renderSchemaTypes(): string {
   for (const name of used) {
     declarations.push(declaration(name, schemas[name] ?? missing(`the schema ${name}`), used));
   }
-  const header = '// Generated from openapi.yaml. To update it, run: GOLDEN_UPDATE=true scripts/test-typescript\n';
+  const header = '// Generated from openapi.yaml. To update it, run: scripts/generate\n';
   return [header, ...declarations, ...queries].join('\n');
 }
 

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks the linked image as it is shipped.
 ///
-/// `modules.txt` lists all its modules, so that every addition is deliberate. To update it, run
-/// `scripts/test -Dgolden.update`.
+/// `modules.txt` lists all its modules, and is edited by hand, so that every addition is deliberate.
 class ImageIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");
@@ -55,9 +54,6 @@ class ImageIT {
   @Test
   void hasExactlyTheExpectedModules() throws Exception {
     String actual = String.join("\n", run("bin/java", "--list-modules")).replaceAll("@\\S+", "");
-    if (System.getProperty("golden.update") != null) {
-      Files.writeString(GOLDEN, actual + "\n");
-    }
     assertEquals(Files.readString(GOLDEN), actual + "\n");
   }
 

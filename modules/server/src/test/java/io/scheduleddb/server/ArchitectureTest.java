@@ -1,6 +1,5 @@
 package io.scheduleddb.server;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -11,23 +10,17 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Checks the architecture against the descriptors of the modules that the server runs with.
-///
-/// `modules.txt` holds all our descriptors, so that a new dependency shows up in review. After an
-/// intended change, run `scripts/test -Dgolden.update`.
 class ArchitectureTest {
   private static final String OURS = "io.scheduleddb.";
-  private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");
 
   private static final Map<String, ModuleDescriptor> ALL =
       ModuleLayer.boot().modules().stream()
@@ -177,11 +170,8 @@ class ArchitectureTest {
 
   @Test
   void theDescriptorsAreTheGoldenOnes() throws Exception {
-    String actual = OWN.stream().map(ArchitectureTest::text).collect(joining("\n"));
-    if (System.getProperty("golden.update") != null) {
-      Files.writeString(GOLDEN, actual);
-    }
-    assertEquals(Files.readString(GOLDEN), actual, "if intended, see the command in this class");
+    assertEquals(
+        ModuleListGenerator.render(), Files.readString(ModuleListGenerator.FILE), "run scripts/generate");
   }
 
   /// Returns our modules that have a run-time dependency matching `foreign`.
@@ -201,35 +191,5 @@ class ArchitectureTest {
         .filter(r -> !r.modifiers().contains(Requires.Modifier.STATIC))
         .map(Requires::name)
         .collect(toCollection(TreeSet::new));
-  }
-
-  private static String text(ModuleDescriptor module) {
-    Stream<String> requires =
-        module.requires().stream()
-            .filter(r -> !r.modifiers().contains(Requires.Modifier.MANDATED))
-            .map(r -> "requires " + modifiers(r) + r.name());
-    Stream<String> exports =
-        module.exports().stream()
-            .map(e ->
-                "exports " + e.source() + (e.isQualified() ? " to " + sorted(e.targets()) : ""));
-    Stream<String> uses = module.uses().stream().map(u -> "uses " + u);
-    Stream<String> provides =
-        module.provides().stream()
-            .map(p -> "provides " + p.service() + " with " + String.join(" ", p.providers()));
-    return Stream.of(requires, exports, uses, provides)
-        .flatMap(Stream::sorted)
-        .map(line -> "  " + line + "\n")
-        .collect(joining("", module.name() + "\n", ""));
-  }
-
-  private static String modifiers(Requires requires) {
-    return requires.modifiers().stream()
-        .map(m -> m.name().toLowerCase(java.util.Locale.ROOT) + " ")
-        .sorted()
-        .collect(joining());
-  }
-
-  private static String sorted(Set<String> names) {
-    return names.stream().sorted().collect(joining(" "));
   }
 }

@@ -33,23 +33,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EntryCodecTest {
-  private static final Path GOLDEN = Path.of("src/test/resources/entries");
+  private static final Path GOLDEN = EntryFilesGenerator.DIRECTORY;
 
-  /// `-Dgolden.update` writes the files for new samples. Existing files must never change, or
-  /// existing logs would become unreadable.
+  /// Existing files must never change, or existing logs would become unreadable.
   @Test
   void writesAndReadsTheGoldenFiles() throws IOException {
     for (Map.Entry<String, Command> sample : LogSamples.all().entrySet()) {
       byte[] written = write(LogSamples.TIME, List.of(sample.getValue()));
       Path file = GOLDEN.resolve(sample.getKey() + ".hex");
-      if (System.getProperty("golden.update") != null && !Files.exists(file)) {
-        Files.writeString(file, HexFormat.of().formatHex(written) + "\n");
-        Files.writeString(
-            GOLDEN.resolve(sample.getKey() + ".txtpb"),
-            TextFormat.printer()
-                .escapingNonAscii(false)
-                .printToString(DynamicMessage.parseFrom(LogSchema.entry(), written)));
-      }
+      assertTrue(Files.exists(file), file + " is missing; run scripts/generate");
       byte[] golden = HexFormat.of().parseHex(Files.readString(file).strip());
       assertArrayEquals(golden, written, sample.getKey());
       assertEquals(sample.getValue(), onlyCommand(golden), sample.getKey());

@@ -1,5 +1,6 @@
 package io.scheduleddb.monitoring;
 
+import io.scheduleddb.testkit.monitoring.OperatorRulesGenerator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,12 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The rules are fully documented and match the resource for the Prometheus Operator.
-///
-/// That resource is generated from them. To update it, run `scripts/test -Dgolden.update`.
 class RulesTest {
   private static final MonitoringFiles SHIPPED = MonitoringFiles.fromModule();
   private static final Pattern SECTION = Pattern.compile("(?m)^## (\\w+)$");
-  private static final String GROUPS = "groups:\n";
 
   @Test
   void everyAlertHasASeverityAndADescription() {
@@ -63,27 +61,8 @@ class RulesTest {
 
   @Test
   void theOperatorGetsTheSameRules() throws Exception {
-    Path golden = SHIPPED.project().resolve("k8s/helm/scheduled-db/rules/prometheusrule.yaml");
-    String made =
-        """
-        # Generated from k8s/base/monitoring/prometheus/rules. To regenerate: scripts/test -Dgolden.update
-        apiVersion: monitoring.coreos.com/v1
-        kind: PrometheusRule
-        metadata:
-          name: scheduled-db
-        spec:
-          groups:
-        """
-            + SHIPPED.ruleFiles().stream()
-                .filter(file -> !file.endsWith("monitoring.yaml"))
-                .map(MonitoringFiles::text)
-                .map(rules -> rules.substring(rules.indexOf(GROUPS) + GROUPS.length()))
-                .map(rules -> rules.replaceAll("(?m)^(?=.)", "  "))
-                .collect(Collectors.joining("\n"));
-    if (System.getProperty("golden.update") != null) {
-      Files.writeString(golden, made);
-    }
-    assertEquals(made, MonitoringFiles.text(golden));
+    assertEquals(
+        OperatorRulesGenerator.render(), Files.readString(OperatorRulesGenerator.FILE), "run scripts/generate");
   }
 
   @Test

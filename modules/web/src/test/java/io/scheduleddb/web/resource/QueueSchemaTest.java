@@ -1,46 +1,15 @@
 package io.scheduleddb.web.resource;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/// Compares the queue settings in the OpenAPI file with [QueueSchema]. After a change,
-/// `scripts/test -Dgolden.update` regenerates them.
 class QueueSchemaTest {
-  private static final Path OPENAPI = Path.of("src/main/resources/META-INF/openapi.yaml");
-
   @Test
   void theOpenApiFileHasTheFields() throws IOException {
-    String file = Files.readString(OPENAPI);
-    file = with(file, "QueueRequest", QueueField.Type::request);
-    file = with(file, "QueueSettings", QueueField.Type::response);
-    file = with(file, "Queue", QueueField.Type::response);
-    if (System.getProperty("golden.update") != null) {
-      Files.writeString(OPENAPI, file);
-    }
-    assertEquals(file, Files.readString(OPENAPI), "if intended, see the command in this class");
-  }
-
-  /// Returns the file with a schema's properties replaced, from the first setting up to `paused`.
-  private static String with(
-      String file, String schema, Function<QueueField.Type<?>, String> type) {
-    int place = file.indexOf("\n    " + schema + ":\n", file.indexOf("\n  schemas:\n"));
-    int start = file.indexOf("\n        " + QueueSchema.FIELDS.getFirst().name() + ":", place);
-    return file.substring(0, start)
-        + QueueSchema.FIELDS.stream()
-            .map(field -> line(field, type.apply(field.type())))
-            .collect(joining())
-        + file.substring(file.indexOf("\n        paused:", start));
-  }
-
-  private static String line(QueueField<?> field, String type) {
-    String text = field.description().replace("'", "''");
-    return "\n        %s: {%s%s}"
-        .formatted(field.name(), type, text.isEmpty() ? "" : ", description: '" + text + "'");
+    assertEquals(
+        QueueFieldsGenerator.render(), Files.readString(QueueFieldsGenerator.OPENAPI), "run scripts/generate");
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks `scripts/test NAME` and `scripts/test -Dgolden.update`, with a Maven that runs the script
+/// Checks `scripts/test NAME`, with a Maven that runs the script
 /// `build` and reports that every test has passed.
 @Tag("extended")
 class NamedTestsScriptTest {
@@ -142,20 +142,5 @@ class NamedTestsScriptTest {
   void aChangedSignatureOrConstantOutdatesItsUsersAndTestsAgain(String members) throws Exception {
     assertTrue(testAfterChange(members));
     assertEquals(2, ran().size());
-  }
-
-  @Test
-  void generatorsRunUntilTheyChangeNothingAndThenTheImageAndTypeScriptFollow() throws Exception {
-    project.write(PAGE_TEST, "System.getProperty(\"golden.update\")");
-    project.write(NODE_IT, "Golden.check();");
-    project.write("modules/system/src/test/java/p/Golden.java", "\"golden.update\"");
-    project.write("modules/web/src/test/java/p/OtherTest.java", "");
-    project.write("build", "if [ -e openapi ]; then cp openapi page; fi; echo new >openapi\n");
-    project.script("mvnw", MAVEN.replace(">>ran", ">>target/ran"));
-    project.script("scripts/test-typescript", "echo typescript $GOLDEN_UPDATE $* >>target/ran");
-    project.run(0, "scripts/test -Dgolden.update");
-    assertEquals(
-        "-Dtest=p.PageTest\n".repeat(3) + "-Dit.test=p.NodeIT\ntypescript true schemas\n",
-        project.run(0, "grep -o -E -e '-D(it.)?test=p[^ ]*|typescript.*' target/ran"));
   }
 }

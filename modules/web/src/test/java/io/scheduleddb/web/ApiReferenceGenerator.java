@@ -1,5 +1,11 @@
 package io.scheduleddb.web;
 
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,12 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Renders the OpenAPI file as Markdown: an index, the operations by tag, and the schemas.
-final class ApiReferencePage {
+final class ApiReferenceGenerator {
+  static final Path PAGE = Path.of("../../docs/reference/api.md");
+
+  private static final Path OPENAPI = Path.of("src/main/resources/META-INF/openapi.yaml");
   private static final String INTRODUCTION =
       """
       # API reference
 
-      <!-- Generated from openapi.yaml by ApiReferenceTest. Do not edit. -->
+      <!-- Generated from openapi.yaml by scripts/generate. Do not edit. -->
 
       For examples, see the [API guide](../guides/api.md). Every node serves this reference as `/openapi.yaml`. To use a namespace
       other than `default`, prefix a path with `/namespaces/{namespace}`. Errors are [problem details](#problem).
@@ -25,8 +34,12 @@ final class ApiReferencePage {
   private final Map<?, ?> file;
   private final StringBuilder page = new StringBuilder(INTRODUCTION);
 
-  ApiReferencePage(Map<?, ?> file) {
-    this.file = file;
+  ApiReferenceGenerator() throws IOException {
+    file = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(OPENAPI));
+  }
+
+  static void main() throws IOException {
+    Files.writeString(PAGE, new ApiReferenceGenerator().render());
   }
 
   String render() {
@@ -146,7 +159,7 @@ final class ApiReferencePage {
     }
     List<String> alternatives =
         Stream.of(
-                list(schema, "oneOf").stream().map(ApiReferencePage::type),
+                list(schema, "oneOf").stream().map(ApiReferenceGenerator::type),
                 list(schema, "type").stream().map(String::valueOf),
                 list(schema, "enum").stream().map(value -> "`" + value + "`"))
             .flatMap(each -> each)
