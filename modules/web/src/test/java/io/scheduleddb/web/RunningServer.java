@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningServer implements AutoCloseable {
   private static final OpenApiValidator CONTRACT = new OpenApiValidator(OpenApiEndpoint.text());
 
-  /// Checks that clients generated from the first release's OpenAPI file keep working.
+  /// Checks that clients generated from the latest release's OpenAPI file keep working.
   private static final OpenApiValidator RELEASED = OpenApiValidator.released(released());
 
   private static String released() {
