@@ -2,7 +2,7 @@
 #   docker build -t scheduled-db .       or scripts/container build, which picks a tool and sets the version
 # You can override the base images with any JDK 25, and any Debian 12 or later.
 ARG JDK=eclipse-temurin:25-jdk-noble
-ARG BASE=debian:bookworm-slim
+ARG BASE=debian:trixie-slim
 
 FROM ${JDK} AS build
 WORKDIR /src

@@ -68,7 +68,7 @@
     <okio.version>3.19.0</okio.version>
     <jgroups.version>5.5.9.Final</jgroups.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <protobuf.version>4.37.1</protobuf.version>
     <quartz.version>2.5.2</quartz.version>
     <spring.version>7.1.1</spring.version>

@@ -30,14 +30,14 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The upgrade stage builds the previous release from the history.
           fetch-depth: 0
           persist-credentials: false
       - name: Let the container's user read the repository
         run: git config --system --add safe.directory '*'
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -25,7 +25,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: cleanup
-              image: debian:bookworm-slim
+              image: debian:trixie-slim
               command: [sh, -c, echo Cleaning up]
               securityContext:
                 allowPrivilegeEscalation: false

@@ -41,7 +41,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: rclone
-          image: rclone/rclone:1.75.2
+          image: rclone/rclone:1.76.1
           command: [cp, /usr/local/bin/rclone, /tools/]
           resources:
             requests: {cpu: 10m, memory: 32Mi}

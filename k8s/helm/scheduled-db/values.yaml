@@ -138,7 +138,7 @@ backups:
   # Merged into the backup pod's resources. Continuous backups request 4Gi of ephemeral-storage, which suits the default
   # storage.size. GKE Autopilot evicts a pod that exceeds its request.
   resources: {}
-  rcloneImage: rclone/rclone:1.75.2
+  rcloneImage: rclone/rclone:1.76.1
   # Lets the backup pod have a cloud role of its own. By default, it uses the namespace's default account.
   serviceAccount:
     create: false

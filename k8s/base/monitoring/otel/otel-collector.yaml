@@ -41,7 +41,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: otel-collector
-          image: otel/opentelemetry-collector:0.166.0
+          image: otel/opentelemetry-collector:0.167.0
           args:
             - --config=/etc/otelcol/config.yaml
           ports:

@@ -29,7 +29,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: alertmanager
-          image: prom/alertmanager:v0.34.2
+          image: prom/alertmanager:v0.35.1
           command: [sh, /scripts/alerts.sh, run]
           ports:
             - {name: http, containerPort: 9093}

@@ -52,7 +52,7 @@ spec:
       securityContext: {{ include "scheduled-db.podSecurityContext" . }}
       containers:
         - name: alertmanager
-          image: {{ include "scheduled-db.withRegistry" (list . (.Values.alertmanager.image | default "prom/alertmanager:v0.34.2")) | quote }}
+          image: {{ include "scheduled-db.withRegistry" (list . (.Values.alertmanager.image | default "prom/alertmanager:v0.35.1")) | quote }}
           command: [sh, /scripts/alerts.sh, run]
           ports:
             - {name: http, containerPort: 9093}
