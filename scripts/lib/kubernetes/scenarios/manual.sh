@@ -10,7 +10,7 @@ documented operating.md 'kubectl port-forward'
 
 # The right column of the table of replacements.
 # shellcheck disable=SC2016 # the backticks are Markdown
-as_user "$(sed -n '/^| Instead of/,/^$/{s/^|[^|]*| `\([^`]*\)`.*/\1/;T;s/\\|/|/g;p;}' docs/compatibility.md)"
+as_user "$(sed -n '/^| Instead of/,/^$/{s/^|[^|]*| `\([^`]*\)`.*/\1/;T;s/\\|/|/g;p;}' k8s/commands.md)"
 scripts/deploy restore "$SET" "$NAMESPACE" backup.db --check
 check_load
 expect_no_restarts
