@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /// Checks the linked image as it is shipped.
 ///
-/// `modules.txt` lists all its modules, and is edited by hand, so that every addition is deliberate.
+/// `modules.txt` lists all its modules, and is edited by hand, so that every addition is
+/// deliberate.
 class ImageIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");

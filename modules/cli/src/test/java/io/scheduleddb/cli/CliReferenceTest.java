@@ -10,6 +10,8 @@ class CliReferenceTest {
   @Test
   void thePageMatchesTheCommandTree() throws IOException {
     assertEquals(
-        CliReferenceGenerator.render(), Files.readString(CliReferenceGenerator.PAGE), "run scripts/generate");
+        CliReferenceGenerator.render(),
+        Files.readString(CliReferenceGenerator.PAGE),
+        "run scripts/generate");
   }
 }

@@ -171,7 +171,9 @@ class ArchitectureTest {
   @Test
   void theDescriptorsAreTheGoldenOnes() throws Exception {
     assertEquals(
-        ModuleListGenerator.render(), Files.readString(ModuleListGenerator.FILE), "run scripts/generate");
+        ModuleListGenerator.render(),
+        Files.readString(ModuleListGenerator.FILE),
+        "run scripts/generate");
   }
 
   /// Returns our modules that have a run-time dependency matching `foreign`.

@@ -1,6 +1,5 @@
 package io.scheduleddb.server;
 
-
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
@@ -34,7 +33,8 @@ final class ConfigurationPageGenerator {
   }
 
   static String render() throws IOException {
-    return ROW.matcher(Files.readString(PAGE)).replaceAll(row -> Matcher.quoteReplacement(row(row)));
+    return ROW.matcher(Files.readString(PAGE))
+        .replaceAll(row -> Matcher.quoteReplacement(row(row)));
   }
 
   private static String row(MatchResult row) {

@@ -1,8 +1,8 @@
 package io.scheduleddb.server;
 
-import java.io.IOException;
 import static java.util.stream.Collectors.joining;
 
+import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.nio.file.Files;

@@ -10,6 +10,8 @@ class ApiReferenceTest {
   @Test
   void thePageMatchesTheOpenApiFile() throws IOException {
     assertEquals(
-        new ApiReferenceGenerator().render(), Files.readString(ApiReferenceGenerator.PAGE), "run scripts/generate");
+        new ApiReferenceGenerator().render(),
+        Files.readString(ApiReferenceGenerator.PAGE),
+        "run scripts/generate");
   }
 }

@@ -1,6 +1,5 @@
 package io.scheduleddb.web;
 
-
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.web.http.Endpoint;
@@ -21,7 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Generates the table in `docs/reference/permissions.md` by calling every endpoint with each scope.
+/// Generates the table in `docs/reference/permissions.md` by calling every endpoint with each
+/// scope.
 final class PermissionsPageGenerator {
   static final Path PAGE = Path.of("../../docs/reference/permissions.md");
   private static final String ADMIN = "the-key-of-the-administrator";

@@ -11,6 +11,8 @@ final class PermissionsPageTest {
   @Test
   void thePageListsTheEndpointsOfEachScope() throws Exception {
     assertEquals(
-        PermissionsPageGenerator.render(), Files.readString(PermissionsPageGenerator.PAGE), "run scripts/generate");
+        PermissionsPageGenerator.render(),
+        Files.readString(PermissionsPageGenerator.PAGE),
+        "run scripts/generate");
   }
 }

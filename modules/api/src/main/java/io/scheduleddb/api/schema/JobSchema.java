@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The single definition of every job field: its type, its description, and its location in a
 /// [JobSpec] and in the protobuf encoding. All readers and writers of jobs use these definitions.
-/// `scripts/test -Dgolden.update` also uses them to generate the matching parts of `log.proto`, the
-/// OpenAPI file and `docs/reference/job-fields.md`.
+/// `scripts/generate` also uses them to generate the matching parts of `log.proto`, the OpenAPI
+/// file and `docs/reference/job-fields.md`.
 ///
 /// Responses list the fields in this order. A field's protobuf number must never change. Fields
 /// that define a [Schedule] have no number here, because [ScheduleCodec] encodes them.

@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.codec;
 
-
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.consensus.LogSamples;
@@ -13,8 +12,8 @@ import java.util.Map;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
 import org.apache.ratis.thirdparty.com.google.protobuf.TextFormat;
 
-/// Writes the golden files of new [LogSamples]. It never changes an existing file, because logs with
-/// those bytes exist.
+/// Writes the golden files of new [LogSamples]. It never changes an existing file, because logs
+/// with those bytes exist.
 final class EntryFilesGenerator {
   static final Path DIRECTORY = Path.of("src/test/resources/entries");
 

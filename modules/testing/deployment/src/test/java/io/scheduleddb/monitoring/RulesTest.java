@@ -1,11 +1,11 @@
 package io.scheduleddb.monitoring;
 
-import io.scheduleddb.testkit.monitoring.OperatorRulesGenerator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.monitoring.MonitoringFiles;
+import io.scheduleddb.testkit.monitoring.OperatorRulesGenerator;
 import io.scheduleddb.testkit.monitoring.PrometheusRule;
 import io.scheduleddb.testkit.monitoring.PromqlExpression;
 import io.scheduleddb.testkit.monitoring.YamlTree;
@@ -62,7 +62,9 @@ class RulesTest {
   @Test
   void theOperatorGetsTheSameRules() throws Exception {
     assertEquals(
-        OperatorRulesGenerator.render(), Files.readString(OperatorRulesGenerator.FILE), "run scripts/generate");
+        OperatorRulesGenerator.render(),
+        Files.readString(OperatorRulesGenerator.FILE),
+        "run scripts/generate");
   }
 
   @Test

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /// The single definition of every queue setting in the API. Requests, patches and responses use it,
-/// and `scripts/generate` generates the matching parts of the OpenAPI file from it.
-/// Responses list the fields in this order.
+/// and `scripts/generate` generates the matching parts of the OpenAPI file from it. Responses list
+/// the fields in this order.
 public final class QueueSchema {
   static final String KEY_CONCURRENCY = "key_concurrency";
   static final String KEY_CONCURRENCY_RANGE =

@@ -10,12 +10,16 @@ class JobSchemaTest {
   @Test
   void theOpenApiFileHasTheFields() throws IOException {
     assertEquals(
-        JobFieldsGenerator.renderOpenApi(), Files.readString(JobFieldsGenerator.OPENAPI), "run scripts/generate");
+        JobFieldsGenerator.renderOpenApi(),
+        Files.readString(JobFieldsGenerator.OPENAPI),
+        "run scripts/generate");
   }
 
   @Test
   void thePageHasTheFields() throws IOException {
     assertEquals(
-        JobFieldsGenerator.renderPage(), Files.readString(JobFieldsGenerator.PAGE), "run scripts/generate");
+        JobFieldsGenerator.renderPage(),
+        Files.readString(JobFieldsGenerator.PAGE),
+        "run scripts/generate");
   }
 }

@@ -10,6 +10,8 @@ class QueueSchemaTest {
   @Test
   void theOpenApiFileHasTheFields() throws IOException {
     assertEquals(
-        QueueFieldsGenerator.render(), Files.readString(QueueFieldsGenerator.OPENAPI), "run scripts/generate");
+        QueueFieldsGenerator.render(),
+        Files.readString(QueueFieldsGenerator.OPENAPI),
+        "run scripts/generate");
   }
 }

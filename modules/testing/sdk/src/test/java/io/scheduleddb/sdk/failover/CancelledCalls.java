@@ -81,9 +81,11 @@ final class CancelledCalls {
     var jobs = client.jobs().async();
     Map.of(
             "bulk-cancel",
-                jobs.changeAll(new JobFilter().label("set", name + "-bulk-cancel"), BulkAction.CANCEL),
+                jobs.changeAll(
+                    new JobFilter().label("set", name + "-bulk-cancel"), BulkAction.CANCEL),
             "bulk-delete",
-                jobs.changeAll(new JobFilter().label("set", name + "-bulk-delete"), BulkAction.DELETE),
+                jobs.changeAll(
+                    new JobFilter().label("set", name + "-bulk-delete"), BulkAction.DELETE),
             "parent-cancel", jobs.cancel(name + "-parent-cancel"),
             "parent-delete", jobs.delete(name + "-parent-delete"))
         .entrySet()

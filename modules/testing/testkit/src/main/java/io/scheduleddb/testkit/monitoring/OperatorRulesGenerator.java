@@ -21,19 +21,19 @@ public final class OperatorRulesGenerator {
 
   public static String render() {
     return """
-        # Generated from k8s/base/monitoring/prometheus/rules. To regenerate: scripts/generate
-        apiVersion: monitoring.coreos.com/v1
-        kind: PrometheusRule
-        metadata:
-          name: scheduled-db
-        spec:
-          groups:
-        """
-            + SHIPPED.ruleFiles().stream()
-                .filter(file -> !file.endsWith("monitoring.yaml"))
-                .map(MonitoringFiles::text)
-                .map(rules -> rules.substring(rules.indexOf(GROUPS) + GROUPS.length()))
-                .map(rules -> rules.replaceAll("(?m)^(?=.)", "  "))
-                .collect(Collectors.joining("\n"));
+    # Generated from k8s/base/monitoring/prometheus/rules. To regenerate: scripts/generate
+    apiVersion: monitoring.coreos.com/v1
+    kind: PrometheusRule
+    metadata:
+      name: scheduled-db
+    spec:
+      groups:
+    """
+        + SHIPPED.ruleFiles().stream()
+            .filter(file -> !file.endsWith("monitoring.yaml"))
+            .map(MonitoringFiles::text)
+            .map(rules -> rules.substring(rules.indexOf(GROUPS) + GROUPS.length()))
+            .map(rules -> rules.replaceAll("(?m)^(?=.)", "  "))
+            .collect(Collectors.joining("\n"));
   }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks `scripts/test NAME`, with a Maven that runs the script
-/// `build` and reports that every test has passed.
+/// Checks `scripts/test NAME`, with a Maven that runs the script `build` and reports that every
+/// test has passed.
 @Tag("extended")
 class NamedTestsScriptTest {
   private static final String MAVEN =
