@@ -862,7 +862,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ExecutionDetails'}
         '202':
-          description: The execution is leased, and stays open until its holder stops or the lease expires
+          description: The execution stays open until its holder stops, its lease expires, or a call from before a failover can no longer be in flight
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExecutionDetails'}
@@ -1147,7 +1147,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ExecutionDetails'}
         '202':
-          description: The execution is leased, and stays open until its holder stops or the lease expires
+          description: The execution stays open until its holder stops, its lease expires, or a call from before a failover can no longer be in flight
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExecutionDetails'}

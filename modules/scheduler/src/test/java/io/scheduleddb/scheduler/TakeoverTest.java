@@ -389,6 +389,30 @@ class TakeoverTest {
   }
 
   @Test
+  void anExecutionThatIsCancelledDuringTheWaitIsNotCalledAndItsScheduleContinues() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    apply(three, JobSamples.once("once", in(10_000)));
+    apply(three, JobSamples.every("every", SLOT, in(0)));
+    advanceTo(three, 9_000);
+    three.nodes().getFirst().crash();
+    three.elect(three.nodes().get(1));
+    advanceTo(three, 10_100);
+    for (String id : List.of("once", "every")) {
+      Job job = job(three, id);
+      var advance =
+          new ManualRunCommand.CancelExecution.Advance(job.number(), job.revision(), in(20_000));
+      var cancel = new ManualRunCommand.CancelExecution(job.id(), in(10_000), "no", List.of());
+      assertInstanceOf(
+          Reply.Done.class, apply(three, id.equals("once") ? cancel : cancel.with(advance)));
+    }
+    advanceTo(three, 21_000);
+    assertEquals(List.of(new Arrival("n2", "every", in(20_000))), arrivals);
+    assertEquals(List.of(Outcome.CANCELLED), outcomes(three, "once"));
+    assertEquals(JobStatus.CANCELLED, job(three, "once").status());
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.CANCELLED), outcomes(three, "every"));
+  }
+
+  @Test
   void aHandoverHasNoDelayAndOnlyCallsInFlightAreUncertain() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.atMostOnce("hangs", in(9_000)));

@@ -7,6 +7,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_3;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_4;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_5;
+import static io.scheduleddb.api.log.LogFormat.VERSION_2_0;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
@@ -187,7 +188,10 @@ public enum LogFeature {
   KEPT_OPEN_EXECUTIONS(VERSION_1_5),
 
   /// A timed pause covers nothing after its end time, even if the job is resumed later.
-  EXACT_PAUSE_END(VERSION_1_5);
+  EXACT_PAUSE_END(VERSION_1_5),
+
+  /// An execution that a previous leader may be calling can be cancelled without its job.
+  CANCELS_UNCERTAIN_EXECUTIONS(VERSION_2_0);
 
   private final int since;
 

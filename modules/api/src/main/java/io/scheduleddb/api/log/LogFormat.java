@@ -37,12 +37,15 @@ public final class LogFormat {
   /// The format of release 1.5.
   public static final int VERSION_1_5 = 22;
 
+  /// The format of release 2.0, which is open until that release.
+  public static final int VERSION_2_0 = 23;
+
   /// The lowest format that a leader writes, and that every member must be able to read. Older
   /// formats are only read, from stored logs and archives.
   public static final int OLDEST_WRITTEN = VERSION_1_5;
 
   /// The newest format that this version can read.
-  public static final int NEWEST = VERSION_1_5;
+  public static final int NEWEST = VERSION_2_0;
 
   private LogFormat() {}
 

@@ -71,10 +71,7 @@ final class CancellationTransitions {
       }
       case PossiblyCalling _
           when !isUpcoming(job, entry, cancel, context) && !isHeldByPause(job, entry, context) ->
-          refused(
-              Problem.Kind.UNAVAILABLE,
-              cancel,
-              "may have been started by the previous leader; nothing was changed");
+          cancelUncertain(entry, cancel, context);
       case Scheduled _,
           Waiting _,
           Released _,
@@ -86,6 +83,21 @@ final class CancellationTransitions {
     };
   }
 
+  /// Keeps the new leader from calling an execution that its predecessor may be calling. The
+  /// dispatcher ends it after the takeover.
+  private static Reply cancelUncertain(
+      SlotEntry entry, ManualRunCommand.CancelExecution cancel, ApplyContext context) {
+    if (!context.has(LogFeature.CANCELS_UNCERTAIN_EXECUTIONS)) {
+      return refused(
+          Problem.Kind.UNAVAILABLE,
+          cancel,
+          "may have been started by the previous leader; nothing was changed");
+    }
+    UncertainCalls.cancel(entry, cancel.reason(), context);
+    context.changed(entry);
+    return new Reply.Done();
+  }
+
   /// Returns whether an execution neither runs nor waits for a delay after an attempt.
   private static boolean isWaiting(ExecutionPhase phase, SlotEntry entry, ApplyContext context) {
     boolean isDelayed =
@@ -93,7 +105,6 @@ final class CancellationTransitions {
     return switch (phase) {
       case Scheduled _, Waiting _, PossiblyCalled _ -> true;
       case Released _, InBackoff _ -> !isDelayed;
-
       case Calling _, PossiblyCalling _, Leased _, Suspended _ -> false;
     };
   }

@@ -64,6 +64,7 @@ public final class GateDetector implements Predicate<String> {
           "OverlapDeadlockTest#aWaitingExecutionBlocksItsKeyDuringARollingUpgrade",
           "RetentionTest#anOpenRedeliveryIsPurgedDuringARollingUpgrade",
           "PauseTest#aPauseCoversTheOutageAfterItDuringARollingUpgrade",
+          "UncertainCancellationTest#itIsRefusedDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -14,19 +14,24 @@ import java.util.List;
 import java.util.Map;
 
 /// Once an execution has been cancelled with no attempt in flight, no call of it starts unless it
-/// is redelivered. A recurring job continues with a later time.
+/// is redelivered. A recurring job continues with a later time. An earlier leader may call until
+/// the takeover, for which the response waits; [StoppedCallsNeverStart] checks that it stops then.
 final class CancelledExecutionsStayEnded extends Promise {
   private record Key(JobHistory job, Instant due) {}
 
-  /// For each cancelled execution, the number of redeliveries that preceded the cancellation.
-  private final Map<Key, Integer> cancelled = new HashMap<>();
+  /// @param redeliveries the number of redeliveries that preceded the cancellation
+  private record Cancellation(long term, int redeliveries) {}
+
+  private final Map<Key, Cancellation> cancelled = new HashMap<>();
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof ManualRunCommand.CancelExecution cancel
         && logged.reply() instanceof Reply.Done
         && !cancel.inFlight().contains(cancel.due())) {
-      cancelled.put(new Key(history, cancel.due()), history.redeliveries().times(cancel.due()));
+      cancelled.put(
+          new Key(history, cancel.due()),
+          new Cancellation(logged.position().term(), history.redeliveries().times(cancel.due())));
     }
   }
 
@@ -36,8 +41,10 @@ final class CancelledExecutionsStayEnded extends Promise {
         job.status() == JobStatus.PENDING && job.spec().schedule().recurring()
             ? job.nextDue()
             : null;
+    // One that an earlier leader may be calling stays open until the takeover.
+    boolean hasEnded = newest.stream().anyMatch(execution -> execution.due().equals(next));
     check(
-        next == null || !cancelled.containsKey(new Key(history, next)),
+        next == null || !hasEnded || !cancelled.containsKey(new Key(history, next)),
         "the job's next execution is one that was cancelled",
         job,
         history);
@@ -46,9 +53,11 @@ final class CancelledExecutionsStayEnded extends Promise {
   @Override
   void started(SeenCall call, JobHistory history) {
     Instant due = call.delivery().due();
-    Integer redeliveries = cancelled.get(new Key(history, due));
+    Cancellation cancellation = cancelled.get(new Key(history, due));
     check(
-        redeliveries == null || history.redeliveries().times(due) > redeliveries,
+        cancellation == null
+            || call.epoch() < cancellation.term()
+            || history.redeliveries().times(due) > cancellation.redeliveries(),
         "started after its execution was cancelled",
         call,
         history);

@@ -93,8 +93,11 @@ public final class ExecutionEndpoints {
         return ApiResponse.ok(cancelled(exchange, snapshot).close('}'));
       }
     }
-    throw new ProblemException(
-        Problem.Kind.UNAVAILABLE, "the execution's call hasn't ended yet; repeat the request");
+    // The cancellation is stored, but an earlier leader's call may still be in flight.
+    Snapshot last = awaitOutcome(exchange, Duration.ZERO);
+    return ApiResponse.json(
+        last.open() == null ? Status.OK_200 : Status.ACCEPTED_202,
+        cancelled(exchange, last).close('}'));
   }
 
   /// Writes a cancelled execution. Its attempts are omitted for a caller who may not read the
