@@ -209,7 +209,7 @@ public sealed interface JobCommand extends Command {
             CommandType.define(1, CreateJob.class)
                 .write(Types::writeCreate)
                 .readInOrder(Types::readCreate)
-                .since(it -> JobSchema.since(it.spec()))
+                .since(it -> Math.max(LogFormat.OLDEST_WRITTEN, JobSchema.since(it.spec())))
                 .auditSubject(it -> it.spec().id().value())
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.spec()))

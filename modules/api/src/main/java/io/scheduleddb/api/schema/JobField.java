@@ -1,7 +1,6 @@
 package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.log.LogFormat;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ public final class JobField<T> {
   ///
   /// @param required whether every job has a value. If so, a zero value isn't written, and a
   ///   missing field is read as zero
-  /// @param since the lowest log format in which the field can be written
+  /// @param since the lowest log format in which the field can be written, or 0 for any
   record Place(JobPart part, int number, boolean required, int since) {}
 
   private JobField(Row<T> row, int index, String text) {
@@ -143,13 +142,13 @@ public final class JobField<T> {
 
     /// Declares where the field is encoded, and that every job has a value for it.
     Row<T> required(JobPart part, int number) {
-      place = new Place(part, number, true, LogFormat.OLDEST_WRITTEN);
+      place = new Place(part, number, true, 0);
       return this;
     }
 
     /// Declares where the field is encoded, and that a job may omit it.
     Row<T> optional(JobPart part, int number) {
-      return optional(part, number, LogFormat.OLDEST_WRITTEN);
+      return optional(part, number, 0);
     }
 
     /// Declares an optional field that the log format `since` has added.

@@ -21,7 +21,6 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -789,11 +788,11 @@ public final class JobSchema {
 
   private static final List<JobField<?>> FIELDS = List.copyOf(ROWS);
 
-  /// The fields that were added after [LogFormat#OLDEST_WRITTEN].
+  /// The fields that some of the supported log formats lack.
   private static final List<JobField<?>> ADDED_LATER =
       FIELDS.stream()
           .filter(
-              field -> field.place() != null && field.place().since() > LogFormat.OLDEST_WRITTEN)
+              field -> field.place() != null && field.place().since() > 0)
           .toList();
 
   /// The fields that define a schedule. A job has exactly one of them, but `delay` may accompany
@@ -818,9 +817,10 @@ public final class JobSchema {
     return FIELDS;
   }
 
-  /// Returns the lowest log format that supports all fields of `spec`, not counting its schedule.
+  /// Returns the lowest log format that supports all fields of `spec`, not counting its schedule,
+  /// or 0 if every format does.
   public static int since(JobSpec spec) {
-    int newest = LogFormat.OLDEST_WRITTEN;
+    int newest = 0;
     for (JobField<?> field : ADDED_LATER) {
       JobField.Place place = field.place();
       if (place != null

@@ -1,6 +1,5 @@
 package io.scheduleddb.api.schema;
 
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobField.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +55,7 @@ final class LogProtoGenerator {
           case FieldType.Headers _, FieldType.Labels _ -> "repeated Pair " + field.name();
           default -> "optional string " + field.name();
         };
-    String marker = place.since() > LogFormat.OLDEST_WRITTEN ? " // since " + place.since() : "";
+    String marker = place.since() > 0 ? " // since " + place.since() : "";
     return "  %s = %d;%s\n".formatted(type, place.number(), marker);
   }
 }
