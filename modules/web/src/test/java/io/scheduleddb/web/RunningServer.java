@@ -275,39 +275,13 @@ public final class RunningServer implements AutoCloseable {
       HttpResponse<String> response = client.send(request, RunningServer::withoutLastLineBreak);
       scheduler.settle();
       assertEquals(List.of(), CONTRACT.violations(request, response));
-      assertEquals(List.of(), clientIncompatibilities(request, response));
+      assertEquals(List.of(), RELEASED.clientIncompatibilities(request, response));
       return response;
     } catch (IOException e) {
       throw new IllegalStateException("no answer", e);
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);
     }
-  }
-
-  /// Jobs without a URL were added later, and only clients that create one see them.
-  private static List<String> clientIncompatibilities(
-      HttpRequest request, HttpResponse<String> response) {
-    if (request.headers().firstValue("Prefer").isPresent()) {
-      return List.of(); // Released clients don't send this header.
-    }
-    List<String> all = RELEASED.clientIncompatibilities(request, response);
-    boolean lacksUrl = all.stream().anyMatch(each -> each.contains("required property 'webhook_"));
-    return all.stream()
-        .filter(each -> !each.contains("required property 'webhook_"))
-        // A repeated create is a job or a preview, so its missing URL fails both alternatives.
-        .filter(each ->
-            !(lacksUrl
-                && each.matches(
-                    "response 200 to post /jobs: : (must be valid to one|required property '(job|next)').*")))
-        // Only jobs that the first release can't create have these reasons.
-        .filter(each ->
-            !each.matches(
-                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event|sleep|worker|children)\".*"))
-        // Only jobs with leases, which the first release can't create, have these error types.
-        .filter(each ->
-            !each.matches(
-                ".*/error_type: does not have a value .*\"(work_failed|lease_expired)\".*"))
-        .toList();
   }
 
   @Override

@@ -28,8 +28,8 @@ class ScenarioTest {
 
   private static Scenario withDifference(String field) {
     String yaml =
-        "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}";
-    return Scenario.parse(yaml.formatted(field), STEPS).getFirst();
+        "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}".formatted(field);
+    return Scenario.parse(yaml, STEPS).getFirst();
   }
 
   private static Rollout rolloutTo(String library) {

@@ -174,7 +174,7 @@ public final class OpenApiValidator {
         hasOnlyListedParameters(request, status.replaceFirst("/responses/.*", "/parameters"));
     if (may && response.statusCode() < 300 && !file.at(content).isMissingNode()) {
       String what = "response " + response.statusCode() + " to " + method + " " + path;
-      check(content, content + "/schema", mediaType, response.body(), what, surprises);
+      check(content, responseSchema(request, content), mediaType, response.body(), what, surprises);
     }
     return surprises;
   }
