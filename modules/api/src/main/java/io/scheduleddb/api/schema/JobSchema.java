@@ -790,10 +790,7 @@ public final class JobSchema {
 
   /// The fields that some of the supported log formats lack.
   private static final List<JobField<?>> ADDED_LATER =
-      FIELDS.stream()
-          .filter(
-              field -> field.place() != null && field.place().since() > 0)
-          .toList();
+      FIELDS.stream().filter(field -> field.place() != null && field.place().since() > 0).toList();
 
   /// The fields that define a schedule. A job has exactly one of them, but `delay` may accompany
   /// `after`.

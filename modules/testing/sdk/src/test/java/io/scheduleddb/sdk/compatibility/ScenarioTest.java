@@ -28,7 +28,8 @@ class ScenarioTest {
 
   private static Scenario withDifference(String field) {
     String yaml =
-        "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}".formatted(field);
+        "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}"
+            .formatted(field);
     return Scenario.parse(yaml, STEPS).getFirst();
   }
 
