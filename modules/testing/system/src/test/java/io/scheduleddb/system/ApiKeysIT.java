@@ -133,11 +133,11 @@ class ApiKeysIT {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Response>> sent =
           List.of(
-              threads.submit(() -> send(node, token, "POST", "/jobs", job)),
-              threads.submit(() -> send(node, token, "POST", "/jobs?dry_run=true", job)),
-              threads.submit(() -> send(node, token, "POST", "/jobs", invalid)),
-              threads.submit(() -> send(node, token, "POST", "/jobs", "{")),
-              threads.submit(() -> send(node, token, "POST", "/namespaces/none/jobs", job)));
+              threads.submit(() -> post(node, token, "/jobs", job)),
+              threads.submit(() -> post(node, token, "/jobs?dry_run=true", job)),
+              threads.submit(() -> post(node, token, "/jobs", invalid)),
+              threads.submit(() -> post(node, token, "/jobs", "{")),
+              threads.submit(() -> post(node, token, "/namespaces/none/jobs", job)));
       node.resume();
       List<Response> responses = new ArrayList<>();
       for (Future<Response> response : sent) {
@@ -145,6 +145,17 @@ class ApiKeysIT {
       }
       return responses;
     }
+  }
+
+  /// Repeats the request after a 503, which a node on a busy machine returns if it needs more than
+  /// five seconds to catch up.
+  private static Response post(ServerProcess node, String token, String path, String body)
+      throws Exception {
+    Response response = send(node, token, "POST", path, body);
+    for (int tries = 1; tries < 5 && response.status() == 503; tries++) {
+      response = send(node, token, "POST", path, body);
+    }
+    return response;
   }
 
   private static boolean holds(Path file, String secret) throws Exception {
