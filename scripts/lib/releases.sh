@@ -41,7 +41,9 @@ build_release() (
   # No test reads the bill of materials of an earlier release.
   export MAVEN_ARGS="-Dcyclonedx.skip ${MAVEN_ARGS:-}"
   export MAVEN_OPTS="-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}"
-  extract_release "$1" "$RELEASED/$1" && find_linking_jdk25 && cd "$RELEASED/$1" && scripts/build --no-aot || exit
+  # The rolling upgrade starts the previous release often enough to repay an AOT cache.
+  if [ "$1" = "$(previous_release)" ]; then aot=; else aot=--no-aot; fi
+  extract_release "$1" "$RELEASED/$1" && find_linking_jdk25 && cd "$RELEASED/$1" && scripts/build ${aot:+"$aot"} || exit
   # Before 1.3, the libraries had no folder of their own.
   if [ -d modules/sdks ]; then sdks=modules/sdks; else sdks=modules; fi
   if [ -d $sdks/outbox ]; then
