@@ -24,6 +24,9 @@ public final class RedeliveryHistory {
   private final Set<Instant> purged = new HashSet<>();
   private final Map<Instant, Integer> restarts = new TreeMap<>();
 
+  /// The executions that were cancelled during a call. They end with it, whatever its verdict.
+  private final Set<Instant> cancelling = new HashSet<>();
+
   /// Notes that a success was purged early. A backfill of its time then starts at attempt 1.
   public void purged(Instant due) {
     purged.add(due);
@@ -34,7 +37,7 @@ public final class RedeliveryHistory {
     return switch (logged.command()) {
       case ExecutionCommand.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
         attempts.put(record.entry().due(), record.attempt().number());
-        if (record.verdict() instanceof Verdict.Final) {
+        if (cancelling.remove(record.entry().due()) || record.verdict() instanceof Verdict.Final) {
           finished.add(record.entry().due());
         }
         yield List.of();
@@ -45,7 +48,9 @@ public final class RedeliveryHistory {
       }
       case ManualRunCommand.CancelExecution cancel when logged.reply() instanceof Reply.Done -> {
         promised.remove(cancel.due());
-        if (!cancel.inFlight().contains(cancel.due())) {
+        if (cancel.inFlight().contains(cancel.due())) {
+          cancelling.add(cancel.due());
+        } else {
           finished.add(cancel.due());
         }
         yield List.of();
@@ -75,6 +80,7 @@ public final class RedeliveryHistory {
     for (Instant due : dues) {
       asked.merge(due, 1, Integer::sum);
       finished.remove(due);
+      cancelling.remove(due);
       earlier.remove(due);
       if (accepted) {
         promised.add(due);
