@@ -16,12 +16,8 @@ cli() {
   return "$status"
 }
 
-# The release was built without an AOT cache. This one halves the CPU time of each command.
-options=${SCHEDULED_DB_JVM_OPTIONS:-}
 echo "queues: [{name: $name, concurrency: 1}]" >jobs.yaml
-export SCHEDULED_DB_JVM_OPTIONS="$options -XX:AOTCacheOutput=$name.aot"
 cli apply -f jobs.yaml
-SCHEDULED_DB_JVM_OPTIONS="$options -XX:AOTCache=$name.aot"
 
 round=0
 while [ ! -e stop ]; do
