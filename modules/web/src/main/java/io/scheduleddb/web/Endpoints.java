@@ -2,6 +2,7 @@ package io.scheduleddb.web;
 
 import static io.scheduleddb.web.http.Endpoint.Effect.DRY_RUN;
 import static io.scheduleddb.web.http.Endpoint.Effect.KEEPS_WORK;
+import static io.scheduleddb.web.http.Endpoint.Effect.RELEASES_WORK;
 
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.AuditEndpoints;
@@ -91,8 +92,10 @@ final class Endpoints {
         Endpoint.delete("/jobs/{id}", JobWriteEndpoints::delete),
         Endpoint.post("/jobs/{id}/cancel", Set.of(), JobWriteEndpoints::cancel),
         Endpoint.post("/jobs/{id}/pause", Set.of(), JobControlEndpoints::pause),
-        Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume),
-        Endpoint.post("/jobs/{id}/acknowledge", Set.of(), JobControlEndpoints::acknowledge),
+        Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume)
+            .that(RELEASES_WORK),
+        Endpoint.post("/jobs/{id}/acknowledge", Set.of(), JobControlEndpoints::acknowledge)
+            .that(RELEASES_WORK),
         Endpoint.post("/jobs/{id}/trigger", Set.of(), JobControlEndpoints::trigger)
             .needing(Permission.TRIGGER),
         Endpoint.post("/jobs/{id}/retry", Set.of("dry_run"), RetryEndpoints::retryNow)
@@ -192,7 +195,8 @@ final class Endpoints {
         Endpoint.patch("/queues/{name}", QueueWriteEndpoints::patch),
         Endpoint.delete("/queues/{name}", QueueWriteEndpoints::delete),
         Endpoint.post("/queues/{name}/pause", Set.of(), QueueWriteEndpoints::pause),
-        Endpoint.post("/queues/{name}/resume", Set.of(), QueueWriteEndpoints::resume),
+        Endpoint.post("/queues/{name}/resume", Set.of(), QueueWriteEndpoints::resume)
+            .that(RELEASES_WORK),
         Endpoint.post(
             "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
         Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll)
@@ -251,6 +255,7 @@ final class Endpoints {
         Endpoint.post("/deliveries/pause", Set.of(), DeliveryEndpoints::pause)
             .needing(Permission.CLUSTER),
         Endpoint.post("/deliveries/resume", Set.of(), DeliveryEndpoints::resume)
+            .that(RELEASES_WORK)
             .needing(Permission.CLUSTER),
         Endpoint.put("/secrets/{name}", SecretEndpoints::put),
         Endpoint.get("/secrets/{name}", consistency, SecretEndpoints::get),

@@ -15,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -120,6 +121,19 @@ final class TakeoverResponsesTest {
   }
 
   @Test
+  void resumingDoesNotWait() {
+    send("PUT", "/jobs/a", WEBHOOK);
+    List<String> subjects = List.of("/jobs/a", "/queues/q", "/deliveries");
+    subjects.forEach(subject -> send("POST", subject + "/pause", ""));
+    int checks = server.spy.invocations(CHECK).size();
+    isTakingOver = true;
+    for (String subject : subjects) {
+      assertEquals(200, send("POST", subject + "/resume", "").statusCode());
+    }
+    assertEquals(checks, server.spy.invocations(CHECK).size());
+  }
+
+  @Test
   void aChangeLearnsThatItsClientHasGoneAlsoInABulkAction() throws Exception {
     send("PUT", "/jobs/a", WEBHOOK);
     BlockingQueue<BooleanSupplier> watches = new LinkedBlockingQueue<>();
@@ -154,11 +168,22 @@ final class TakeoverResponsesTest {
     List<String> exempt =
         EndpointTable.api().stream()
             .filter(each -> !each.method().equals("GET"))
-            .filter(each -> each.effect() == Endpoint.Effect.KEEPS_WORK)
+            .filter(each ->
+                each.effect() == Endpoint.Effect.KEEPS_WORK
+                    || each.effect() == Endpoint.Effect.RELEASES_WORK)
             .map(Endpoint::template)
             .filter(path -> !path.matches(".*/(leases|events|session|cluster|join)(/.*)?"))
             .toList();
-    assertEquals(List.of("/jobs", "/jobs/batch", "/jobs/confirm"), exempt);
+    assertEquals(
+        Set.of(
+            "/jobs",
+            "/jobs/batch",
+            "/jobs/confirm",
+            "/jobs/{id}/resume",
+            "/jobs/{id}/acknowledge",
+            "/queues/{name}/resume",
+            "/deliveries/resume"),
+        Set.copyOf(exempt));
   }
 
   @Test

@@ -42,6 +42,9 @@ public record Endpoint(
     DRY_RUN,
     /// It can't prevent or alter a call: it reads, adds work, or reports on work.
     KEEPS_WORK,
+    /// It only lifts a pause or an alert, so its response doesn't wait: a client that timed out
+    /// would repeat it, and get a conflict. It is dropped if its client has gone.
+    RELEASES_WORK,
     /// It may cancel, pause, change or delete work, so its response waits at the [TakeoverBarrier].
     /// It is dropped if its client has gone. This is the default for every method but `GET`.
     MAY_STOP_WORK
