@@ -56,9 +56,7 @@ class ReleasedLogsTest {
   @ParameterizedTest
   @MethodSource("largeFiles")
   void replaysLargeFilesOnSqlite(Path file, @TempDir Path directory) {
-    // Reading their state takes most of the time, and the replay in memory does it after each
-    // entry.
-    assertReplays(file, log -> Replica.onSqlite(log, directory), 4 * Replay.BATCH);
+    replaysOnSqlite(file, directory);
   }
 
   @ParameterizedTest
