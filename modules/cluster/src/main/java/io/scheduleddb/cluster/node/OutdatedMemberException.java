@@ -18,7 +18,7 @@ public final class OutdatedMemberException extends RuntimeException {
       throw new OutdatedMemberException(
           ("member %s runs a release before 1.5 (log format %d, expected at least %d). Stop all"
                   + " nodes before you upgrade them, or upgrade to 1.5 first. This node can still"
-                  + " run its previous release. See docs/upgrading.md")
+                  + " run its previous release. See docs/older-releases.md")
               .formatted(member.peer().node(), member.logFormat(), LogFormat.OLDEST_WRITTEN));
     }
   }
