@@ -30,7 +30,7 @@ const REFRESH_SECONDS = 3;
 /** @type {(outcome?: string) => string} */
 function describeCancellation(outcome) {
   if (outcome === undefined) {
-    return 'The execution is cancelled once its worker stops. Until then, it may still complete.';
+    return 'The execution is cancelled once its attempt ends. Until then, it may still complete.';
   }
   return outcome === 'cancelled' ? 'The execution was cancelled.'
     : `The execution ended as ${outcome} before it could be cancelled.`;

@@ -121,6 +121,18 @@ final class TakeoverResponsesTest {
   }
 
   @Test
+  void anExecutionThatStaysOpenIsCancelledOnceAndAccepted() {
+    server.scheduler.callsTake("http://h", Duration.ofSeconds(20));
+    send("PUT", "/jobs/a", WEBHOOK.replace("1h", "1s"));
+    server.scheduler.advance(Duration.ofSeconds(2));
+    String due = server.get("/jobs/a").body().replaceAll(".*?\"timestamp\":\"([^\"]+)\".*", "$1");
+    // As for an earlier leader's call, the cancellation can't end the execution.
+    server.spy.intercept("cancel", _ -> false);
+    assertWaits(202, "POST", "/jobs/a/executions/" + due + "/cancel", "");
+    assertEquals(1, server.spy.invocations("cancel").size());
+  }
+
+  @Test
   void resumingDoesNotWait() {
     send("PUT", "/jobs/a", WEBHOOK);
     List<String> subjects = List.of("/jobs/a", "/queues/q", "/deliveries");

@@ -103,8 +103,8 @@ public interface ExecutionService {
   CompletableFuture<Void> nextChange(Snapshot execution);
 
   /// Cancels an open execution. If its call is in flight, the call is aborted and the execution
-  /// ends soon after this method returns. It stays open if the attempt had just failed or the
-  /// leader changes, so the caller must check and repeat the request.
+  /// ends soon after this method returns. One that an earlier leader may be calling stays open
+  /// until the takeover, or until that call has timed out if it has a concurrency key.
   ///
   /// @return whether the execution has a lease whose holder is now asked to stop. It has a lease
   ///   but no such request if the 202 response of its call has overtaken the abort

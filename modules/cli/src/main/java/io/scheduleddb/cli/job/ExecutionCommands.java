@@ -107,7 +107,7 @@ final class ExecutionCommands {
     String result =
         switch (outcome) {
           case "cancelled" -> outcome;
-          case "" -> "is cancelled once its worker stops";
+          case "" -> "is cancelled once its attempt ends";
           default -> "ended as " + outcome + " before it could be cancelled";
         };
     invocation

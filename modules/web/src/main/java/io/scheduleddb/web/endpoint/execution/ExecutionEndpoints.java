@@ -39,6 +39,8 @@ public final class ExecutionEndpoints {
   private static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
   private static final Duration ABORT_WAIT = Duration.ofSeconds(2);
+  private static final Duration TAKEOVER_POLL = Duration.ofMillis(250);
+  private static final int MAX_TAKEOVER_POLLS = 20;
   private static final int MAX_CANCEL_TRIES = 3;
 
   private ExecutionEndpoints() {}
@@ -71,33 +73,44 @@ public final class ExecutionEndpoints {
     return ApiResponse.ok(out.close('}'));
   }
 
-  /// Responds once the execution has ended. An aborted call may still have succeeded, in which case
-  /// the outcome isn't `cancelled`.
+  /// Responds with 200 once the execution has ended, or with 202 if it stays open. An aborted call
+  /// may still have succeeded, in which case the outcome isn't `cancelled`.
   public static ApiResponse cancel(ApiRequest exchange) {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     Instant due = scheduledTime(exchange);
     ExecutionService executions = exchange.parts().services().executions();
-    for (int tries = 0; tries < MAX_CANCEL_TRIES; tries++) {
-      boolean stopsLease = executions.cancel(exchange.id(), due, reason, Precondition.none());
-      Snapshot current = awaitOutcome(exchange, Duration.ZERO);
-      if (current.open() != null
-          && current.open().entry().state() == ExecutionState.Untimed.LEASED) {
-        if (!stopsLease) {
-          continue; // The lease began after the cancel had been applied.
-        }
-        // The holder of a lease learns of the cancellation only with its next heartbeat.
-        return ApiResponse.json(Status.ACCEPTED_202, cancelled(exchange, current).close('}'));
-      }
-      Snapshot snapshot = current.open() == null ? current : awaitOutcome(exchange, ABORT_WAIT);
-      if (snapshot.open() == null) {
-        return ApiResponse.ok(cancelled(exchange, snapshot).close('}'));
+    Snapshot snapshot;
+    boolean stopsLease;
+    int tries = 0;
+    do {
+      stopsLease = executions.cancel(exchange.id(), due, reason, Precondition.none());
+      // The holder of a lease learns of the cancellation only with its next heartbeat.
+      snapshot = awaitOutcome(exchange, stopsLease ? Duration.ZERO : ABORT_WAIT);
+      // A lease that began after the cancellation hasn't been asked to stop.
+    } while (isLeased(snapshot) && !stopsLease && ++tries < MAX_CANCEL_TRIES);
+    if (snapshot.open() != null && !isLeased(snapshot)) {
+      snapshot = awaitTakeover(exchange);
+    }
+    return ApiResponse.json(
+        snapshot.open() == null ? Status.OK_200 : Status.ACCEPTED_202,
+        cancelled(exchange, snapshot).close('}'));
+  }
+
+  /// Returns an execution once a takeover has had time to end it. One that must keep its key stays
+  /// open. Unlike the barrier, this wait frees the request's slot.
+  private static Snapshot awaitTakeover(ApiRequest exchange) {
+    for (int polls = 1; ; polls++) {
+      boolean isOver = !exchange.parts().services().deliveries().deposedLeaderMayCall();
+      Snapshot snapshot = awaitOutcome(exchange, TAKEOVER_POLL);
+      if (snapshot.open() == null || isOver || polls == MAX_TAKEOVER_POLLS) {
+        return snapshot;
       }
     }
-    // The cancellation is stored, but an earlier leader's call may still be in flight.
-    Snapshot last = awaitOutcome(exchange, Duration.ZERO);
-    return ApiResponse.json(
-        last.open() == null ? Status.OK_200 : Status.ACCEPTED_202,
-        cancelled(exchange, last).close('}'));
+  }
+
+  private static boolean isLeased(Snapshot snapshot) {
+    return snapshot.open() != null
+        && snapshot.open().entry().state() == ExecutionState.Untimed.LEASED;
   }
 
   /// Writes a cancelled execution. Its attempts are omitted for a caller who may not read the
