@@ -16,6 +16,7 @@ import io.scheduleddb.web.access.KeylessRequests;
 import io.scheduleddb.web.access.PeerGuard;
 import io.scheduleddb.web.body.BodyLimits;
 import io.scheduleddb.web.connection.ConnectionDrain;
+import io.scheduleddb.web.connection.LeaderSteering;
 import io.scheduleddb.web.connection.StallWatch;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
@@ -133,6 +134,7 @@ public final class RestServer implements AutoCloseable {
             new HttpMeters(meterFactory),
             new RequestTraces(tracing),
             slots,
+            new LeaderSteering(System::nanoTime, tls != null),
             bodies,
             memory,
             new RequestWork(),

@@ -42,9 +42,20 @@ public final class StubReplicator implements Replicator {
             new ProblemException(Problem.Kind.UNAVAILABLE, "applied " + view.appliedIndex()));
   }
 
+  /// Whether a majority has recently confirmed this node as its leader.
+  volatile boolean confirmed = true;
+
   @Override
   public boolean mayDeliver() {
-    return true;
+    return confirmed;
+  }
+
+  /// Acts as a follower of `n2`.
+  void follow() {
+    confirmed = false;
+    view =
+        new ClusterView(
+            "n1", "n1~a", ClusterView.Role.FOLLOWER, "n2~b", 4, 42, 42, MEMBERS, null, null, true);
   }
 
   @Override

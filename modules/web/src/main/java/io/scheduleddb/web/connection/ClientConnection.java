@@ -10,6 +10,7 @@ import io.helidon.webserver.spi.ServerConnectionSelector;
 import io.scheduleddb.api.log.WaitingClient;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// A client connection. Helidon's HTTP/1.1 implementation serves it, and this wrapper adds the
 /// behavior that Helidon lacks:
@@ -35,6 +36,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   private final ResponseSink sink;
   private final DataReader reader;
   private final ServerConnection http1;
+  private int forwardedWrites;
 
   ClientConnection(
       ConnectionContext socket,
@@ -60,6 +62,23 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   /// that line has arrived yet.
   private boolean isAtStart() {
     return canInterrupt() && reader.available() == 0;
+  }
+
+  /// Returns the connection that the current thread is serving, if any.
+  static @Nullable ClientConnection current() {
+    return CURRENT.get();
+  }
+
+  /// Counts a write that this node forwarded to the leader, and returns the count.
+  int countForwardedWrite() {
+    forwardedWrites = Math.min(forwardedWrites + 1, LeaderSteering.MAX_WRITES);
+    return forwardedWrites;
+  }
+
+  /// Returns whether the client has sent more than the node has read, such as a further request,
+  /// which closing the connection would leave without a response.
+  boolean hasPipelinedRequest() {
+    return reader.available() > 0 || source.hasInput();
   }
 
   /// Notes that the current thread has sent a response, and skips the buffered blank lines that

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -156,8 +157,18 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   }
 
   /// Returns whether the client has disconnected, including before its request was read.
-  @SuppressWarnings("ThreadPriorityCheck") // The reader may need this carrier thread.
   boolean isDisconnected() {
+    return readAvailable().isCompletedExceptionally();
+  }
+
+  /// Returns whether further bytes have arrived.
+  boolean hasInput() {
+    return readAvailable().state() == Future.State.SUCCESS;
+  }
+
+  /// Reads ahead, and returns once the read has ended or is waiting for the client.
+  @SuppressWarnings("ThreadPriorityCheck") // The reader may need this carrier thread.
+  private CompletableFuture<byte[]> readAvailable() {
     CompletableFuture<byte[]> pending = readAhead();
     // Helidon has no non-blocking read, so wait until the reader has either finished or blocked.
     for (int tries = 0;
@@ -171,7 +182,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
         LockSupport.parkNanos(READER_WAIT_NANOS);
       }
     }
-    return pending.isCompletedExceptionally();
+    return pending;
   }
 
   /// Returns a test for whether the client has disconnected, which is current when it is returned.

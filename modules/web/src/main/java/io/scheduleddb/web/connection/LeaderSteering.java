@@ -1,0 +1,78 @@
+package io.scheduleddb.web.connection;
+
+import io.scheduleddb.api.log.Replicator;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/// Moves busy connections from a follower to the leader, for any HTTP client.
+///
+/// A write through a follower is slower and takes more CPU time, because it is forwarded. A
+/// Kubernetes Service picks a node for each connection, and clients reuse their connections. So if
+/// followers close theirs after a few writes and the leader doesn't, they collect at the leader.
+///
+/// A client that has a follower's own URL, or a proxy that balances each request, reconnects in
+/// vain, and the node can't tell it from other clients. Early closes are therefore rate-limited,
+/// more strictly with TLS, whose handshake costs more than a write. Such a client can use up that
+/// rate, but it only delays the others: every connection is closed after [#MAX_WRITES].
+///
+/// Thread-safe.
+public final class LeaderSteering {
+  /// The forwarded writes after which a connection is closed if the rate limit allows it.
+  static final int MIN_WRITES = 8;
+
+  /// The forwarded writes after which a connection is closed regardless of the rate limit. A TLS
+  /// handshake is a negligible part of their cost.
+  static final int MAX_WRITES = 500;
+
+  /// The number of early closes that a node allows at once, as after a change of the leader.
+  static final int BURST = 200;
+
+  /// The time in which the node earns one early close.
+  static final Duration PLAIN_INTERVAL = Duration.ofMillis(200);
+
+  static final Duration TLS_INTERVAL = Duration.ofSeconds(10);
+
+  private final LongSupplier nanoTime;
+  private final long intervalNanos;
+
+  /// The time from which the whole burst is available again.
+  private long refilledAtNanos;
+
+  /// @param nanoTime a monotonic clock
+  /// @param tls whether clients connect with TLS
+  public LeaderSteering(LongSupplier nanoTime, boolean tls) {
+    this.nanoTime = nanoTime;
+    intervalNanos = (tls ? TLS_INTERVAL : PLAIN_INTERVAL).toNanos();
+    refilledAtNanos = nanoTime.getAsLong();
+  }
+
+  /// Counts a client's successful write on the current thread's connection, and returns whether its
+  /// response should close the connection.
+  public boolean closesAfterWrite(Replicator replicator) {
+    ClientConnection connection = ClientConnection.current();
+    // A leader that its majority hasn't confirmed lately may not deliver either. Only the view
+    // tells
+    // it from a follower, but the view is too expensive for every write.
+    return connection != null
+        && !replicator.mayDeliver()
+        && closesAfter(connection.countForwardedWrite())
+        && !replicator.view().leads()
+        && !connection.hasPipelinedRequest();
+  }
+
+  /// Returns whether to close a connection with this many forwarded writes, and charges an early
+  /// close to the rate limit.
+  boolean closesAfter(int writes) {
+    return writes >= MAX_WRITES || (writes >= MIN_WRITES && tryAcquire());
+  }
+
+  private synchronized boolean tryAcquire() {
+    long now = nanoTime.getAsLong();
+    long debtNanos = Math.max(0, refilledAtNanos - now) + intervalNanos;
+    if (debtNanos > BURST * intervalNanos) {
+      return false;
+    }
+    refilledAtNanos = now + debtNanos;
+    return true;
+  }
+}
