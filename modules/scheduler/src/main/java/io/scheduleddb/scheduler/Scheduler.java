@@ -24,6 +24,7 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
+import io.scheduleddb.scheduler.coordination.StartingLeases;
 import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
@@ -95,12 +96,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The scheduler of a node: the state machine, the user-facing services and the dispatcher. It
-/// starts no thread, does no I/O of its own, and reads only the injected clock.
+/// starts no thread, does no I/O of its own, and decides only by the injected clock.
 ///
 /// It is assembled in two steps, because the log and the state machine depend on each other: pass
 /// [#stateMachine] to the replicator, and then pass the replicator to [#connect].
@@ -118,6 +120,8 @@ public final class Scheduler {
   private final Inbox inbox = new Inbox();
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries = new RecentDeliveries();
+  private LongSupplier nanoTime = System::nanoTime;
+  private final StartingLeases starting = new StartingLeases(() -> nanoTime.getAsLong());
   private final SchedulerStateMachine stateMachine;
   private UnaryOperator<LeaseService> leaseDecorator = UnaryOperator.identity();
 
@@ -140,7 +144,7 @@ public final class Scheduler {
     this.calendars = CalendarCache.of(store);
     this.stateMachine =
         new SchedulerStateMachine(
-            options, store, telemetry, jobLocks, fence, inbox, calendars, deliveries);
+            options, store, telemetry, jobLocks, fence, inbox, calendars, deliveries, starting);
   }
 
   /// Returns the state machine that the log is applied to.
@@ -152,6 +156,12 @@ public final class Scheduler {
   /// clock treats that time as due.
   public Instant firstFreeTime(JobId id, Instant now) {
     return firstFreeTime.apply(id, now);
+  }
+
+  /// Replaces `System.nanoTime` for simulated workers. Real ones ignore a test clock. Call this
+  /// before [#connect].
+  public void simulateElapsedTime(LongSupplier nanos) {
+    nanoTime = nanos;
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].
@@ -231,7 +241,7 @@ public final class Scheduler {
             new ReplicatedOverviewService(
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
-            new ReplicatedDeliveryService(commandClient, store::applied),
+            new ReplicatedDeliveryService(commandClient, store::applied, starting),
             leaseDecorator.apply(
                 new ReplicatedLeaseService(
                     options.node(),

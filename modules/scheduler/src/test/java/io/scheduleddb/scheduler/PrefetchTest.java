@@ -128,7 +128,7 @@ class PrefetchTest {
     workers.enqueue("c", "d");
     assertEquals("c d", poll(POLL));
     workers.advance(75);
-    assertEquals("c", poll(POLL));
+    assertEquals(List.of("d", "c"), List.of(poll(POLL), poll(POLL)));
   }
 
   @Test

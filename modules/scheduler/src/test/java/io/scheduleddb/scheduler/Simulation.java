@@ -214,6 +214,7 @@ final class Simulation implements AutoCloseable {
   private void boot() {
     Scheduler parts =
         new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random, null);
+    parts.simulateElapsedTime(() -> Duration.ofMillis(now.toEpochMilli()).toNanos());
     stateMachine = parts.stateMachine();
     scheduler =
         parts.connect(

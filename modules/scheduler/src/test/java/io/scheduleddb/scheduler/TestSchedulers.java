@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Supplies the real scheduler to the testkit's simulation.
@@ -63,6 +64,11 @@ public final class TestSchedulers implements SchedulerFactory {
     @Override
     public StateMachine stateMachine() {
       return scheduler.stateMachine();
+    }
+
+    @Override
+    public void measureWith(LongSupplier nanoTime) {
+      scheduler.simulateElapsedTime(nanoTime);
     }
 
     @Override

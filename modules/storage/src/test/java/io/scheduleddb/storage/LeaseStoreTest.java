@@ -33,7 +33,7 @@ class LeaseStoreTest extends StoreContract {
         due,
         2,
         4_711,
-        new StoredLease.Holder("n1", "mail", "send", "w1", requestId, false),
+        new StoredLease.Holder("n1", "mail", "send", "w1", requestId, false, true),
         new StoredLease.Timing(
             at(61), at(62), at(expires), terms, Duration.ofMillis(-2), Duration.ofSeconds(1)),
         new StoredLease.Progress(0.0, "", "{}"),

@@ -253,7 +253,7 @@ class OtlpTracingTest {
             due,
             2,
             99,
-            new StoredLease.Holder("n1", "images", "resize", "w1", null, false),
+            new StoredLease.Holder("n1", "images", "resize", "w1", null, false, false),
             StoredLease.Timing.starting(
                 due, new LeaseTerms(Duration.ofHours(1), null), Duration.ZERO, Duration.ZERO),
             new StoredLease.Progress(null, null, null),

@@ -95,6 +95,11 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Boolean> ISOLATED =
       declare("!isolated", NoteType.FLAG, Lifetime.DELIVERY);
 
+  /// The fence of its lease that was granted ahead and has expired. That lease used no attempt, so
+  /// the execution isn't leased ahead again.
+  public static final ExecutionNote<Long> EXPIRED_AHEAD =
+      declare("!expiredahead", NoteType.LONG, Lifetime.DELIVERY);
+
   /// The last checkpoint of an execution that has ended without completing.
   public static final ExecutionNote<String> CHECKPOINT =
       declare("!checkpoint", NoteType.TEXT, Lifetime.DELIVERY);

@@ -1,6 +1,7 @@
 package io.scheduleddb.api.lease;
 
 import io.scheduleddb.api.step.ResumableHandlers;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,10 @@ public record LeaseRequest(
     int prefetch) {
   public static final int MAX_LEASES = 100;
   public static final int MAX_HANDLERS = 100;
+
+  /// A worker starts a lease that it holds ahead within this time of sending its poll, or releases
+  /// it. The SDKs keep a margin.
+  public static final Duration START_WINDOW = Duration.ofSeconds(1);
 
   public LeaseRequest {
     handlers = handlers.stream().distinct().sorted().toList();

@@ -69,13 +69,21 @@ public record StoredLease(
   /// @param handler null for a callback
   /// @param awaitsResponse whether a report opened the lease before its call's response was
   ///   recorded
+  /// @param isAhead whether the lease was beyond the `max` of its poll, and so may wait in the worker
   public record Holder(
       String node,
       String queue,
       @Nullable String handler,
       @Nullable String worker,
       @Nullable String requestId,
-      boolean awaitsResponse) {}
+      boolean awaitsResponse,
+      boolean isAhead) {
+
+    /// Returns the receiver of a call that `node` has made.
+    public static Holder receiver(String node, String queue, boolean awaitsResponse) {
+      return new Holder(node, queue, null, null, null, awaitsResponse, false);
+    }
+  }
 
   /// The times of the lease.
   ///
@@ -202,7 +210,7 @@ public record StoredLease(
         due,
         attempt,
         0,
-        new Holder("", "", null, null, null, false),
+        Holder.receiver("", "", false),
         timing,
         new Progress(null, null, checkpoint),
         Phase.FAILED);

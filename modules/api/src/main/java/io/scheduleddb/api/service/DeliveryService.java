@@ -1,5 +1,6 @@
 package io.scheduleddb.api.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -48,6 +49,12 @@ public interface DeliveryService {
   /// its successor's election, so one that stops calls must not be acknowledged until this is
   /// false.
   boolean deposedLeaderMayCall();
+
+  /// Returns whether a worker may still start a job that an applied pause, cancellation or deletion
+  /// has stopped. That lasts for at most [io.scheduleddb.api.lease.LeaseRequest#START_WINDOW].
+  ///
+  /// @param namespace the namespace of the request, which doesn't wait for the changes of others
+  boolean workerMayStartStoppedJob(NamespaceName namespace);
 
   /// Returns the earliest start time among the open executions of the job with this number. Returns
   /// [Instant#MIN] if one of them has no start time, such as a leased one, or if none is open.

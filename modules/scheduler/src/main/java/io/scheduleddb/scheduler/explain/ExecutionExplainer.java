@@ -60,6 +60,7 @@ public final class ExecutionExplainer {
   Verdict settled(
       Job job, Execution execution, Outcome outcome, Instant now, List<Reason> reasons) {
     queueExplainer.addPastWait(job, execution, reasons);
+    boolean mayHaveRun = addExpiryAhead(job, execution.due(), reasons);
     attempted(execution, reasons);
     Reason reason =
         Reason.of(
@@ -80,10 +81,27 @@ public final class ExecutionExplainer {
       case FAILED, TIMEOUT -> Verdict.FAILED;
       case UNKNOWN -> Verdict.UNKNOWN;
       case CANCELLED, SKIPPED, MISSED ->
-          !execution.attempts().isEmpty()
-              ? Verdict.FAILED
-              : execution.due().isAfter(now) ? Verdict.WILL_NOT_RUN : Verdict.DID_NOT_RUN;
+{
+        if (!execution.attempts().isEmpty()) {
+          yield Verdict.FAILED;
+        }
+        if (mayHaveRun) {
+          yield Verdict.UNKNOWN;
+        }
+        yield execution.due().isAfter(now) ? Verdict.WILL_NOT_RUN : Verdict.DID_NOT_RUN;
+      }
     };
+  }
+
+  /// Explains a lease that has left no attempt in the history, and returns whether there was one.
+  private boolean addExpiryAhead(Job job, Instant due, List<Reason> reasons) {
+    Long fence = reader.notes().note(job.number(), due, ExecutionNote.EXPIRED_AHEAD);
+    if (fence != null) {
+      String text =
+          "a worker leased it ahead and stopped responding; the handler may have run, but no attempt was counted";
+      reasons.add(Reason.of(Code.LEASE, text).with("fence", fence));
+    }
+    return fence != null;
   }
 
   private static Code code(Outcome outcome, StoredReason reason) {
@@ -173,6 +191,7 @@ public final class ExecutionExplainer {
   Verdict open(
       Job job, SlotEntry entry, @Nullable Execution execution, Instant now, List<Reason> reasons) {
     queueExplainer.addPastWait(job, execution, reasons);
+    addExpiryAhead(job, entry.due(), reasons);
     attempted(execution, reasons);
     StoredLease lease = reader.leases().lease(entry.job(), entry.due());
     if (lease != null && lease.phase().isOpen()) {

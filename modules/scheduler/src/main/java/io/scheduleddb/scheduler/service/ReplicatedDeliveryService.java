@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Grant;
@@ -13,13 +14,14 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.coordination.StartingLeases;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Handles "retry now" and the cluster-wide delivery pause.
-public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<LogPosition> applied)
+public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<LogPosition> applied, StartingLeases starting)
     implements DeliveryService {
   @Override
   public Job retryNow(
@@ -87,5 +89,10 @@ public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<Lo
             .filter(grant -> !grant.owners().isEmpty())
             .toList();
     return !held.isEmpty() && held.stream().allMatch(grant -> grant.epoch() < term);
+  }
+
+  @Override
+  public boolean workerMayStartStoppedJob(NamespaceName namespace) {
+    return starting.hasStopped(namespace);
   }
 }

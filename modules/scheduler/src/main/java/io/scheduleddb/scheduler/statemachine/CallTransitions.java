@@ -62,7 +62,7 @@ final class CallTransitions {
       StoredLease.Timing timing = withTerms(lease.timing(), terms);
       context.events().expiresAt(timing.expiresAt());
       StoredLease.Holder holder =
-          new StoredLease.Holder(call.node(), lease.holder().queue(), null, null, null, false);
+          StoredLease.Holder.receiver(call.node(), lease.holder().queue(), false);
       context
           .writer()
           .leases()

@@ -282,7 +282,7 @@ final class LeaseReportTransitions {
 
   /// Returns an execution to its queue with the same attempt number. Its ticket keeps its position
   /// and its key, and tells the dispatcher that the misfire and overlap policies have been applied.
-  private static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
+  static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(lease.job()));
     SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
     Leases.free(lease, context);
@@ -352,12 +352,16 @@ final class LeaseReportTransitions {
     StoredLease latest = context.writer().leases().lease(id.job(), id.due());
     StoredLease own = latest != null && latest.id().equals(id) ? latest : null;
     boolean givenUp = own == null ? !id.isOfWorker() : own.phase() == Phase.EXPIRED;
+    boolean isNext =
+        (givenUp && !retry.isFirst() && retry.attempt() == id.attempt() + 1)
+            || (own != null
+                && Objects.equals(context.note(retry, ExecutionNote.EXPIRED_AHEAD), own.fence()));
     // A job that has changed since the retry was due may have had a URL then.
     boolean mayBeCalled =
         !retry.at().isAfter(context.now())
             && (job.spec().target() instanceof Target.Http
                 || !job.updatedAt().isBefore(retry.at()));
-    if (!givenUp || retry.isFirst() || retry.attempt() != id.attempt() + 1 || mayBeCalled) {
+    if (!isNext || mayBeCalled) {
       return UNCHANGED;
     }
     Attempt attempt =

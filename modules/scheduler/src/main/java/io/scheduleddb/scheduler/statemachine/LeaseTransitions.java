@@ -65,8 +65,14 @@ final class LeaseTransitions {
     Attempt attempt =
         attempt(lease, null, ErrorType.LEASE_EXPIRED, message, null, context)
             .with(new AttemptDiagnostics(expire.traceId(), null));
-    AttemptOutputs.expired(lease, context);
-    end(lease, Phase.EXPIRED, attempt, expire.verdict(), false, context);
+    if (PrefetchRules.isReleasedAtExpiry(lease, context)) {
+      context.telemetry().leaseEnded(attempt);
+      context.putNote(lease.job(), lease.due(), ExecutionNote.EXPIRED_AHEAD, lease.fence());
+      LeaseReportTransitions.release(lease, Duration.ZERO, context);
+    } else {
+      AttemptOutputs.expired(lease, context);
+      end(lease, Phase.EXPIRED, attempt, expire.verdict(), false, context);
+    }
     return new Reply.Done();
   }
 

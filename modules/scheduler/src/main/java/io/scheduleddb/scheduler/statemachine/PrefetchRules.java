@@ -1,27 +1,35 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.RetryBudget;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// Decides which executions may wait in a worker. Such a lease expires if the worker crashes, so
-/// the execution must be able to spare an attempt. It also starts later than the server assumes, so
-/// no limit may count it.
+/// Decides which executions may wait in a worker, and what the expiry of such a lease costs.
+///
+/// Such a lease starts later than the server assumes, so no limit may count it. If the worker
+/// crashes, nothing shows whether the lease has started. Its execution must therefore be repeatable,
+/// and able to wait for the expiry. The expiry uses no attempt, and the next lease isn't granted
+/// ahead, so an execution that crashes its worker still runs out of attempts.
 final class PrefetchRules {
 
   private PrefetchRules() {}
@@ -29,13 +37,24 @@ final class PrefetchRules {
   static boolean allows(Job job, SlotEntry entry, ApplyContext context) {
     return !isLimited(job, context)
         && canSpareAttempt(job.spec(), entry, context)
-        && !followsExpiry(entry, context);
+        && !followsExpiry(entry, context)
+        && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && canBeMissed(job.spec()));
   }
 
   /// Returns whether a response with this execution may lease others ahead. One of them could crash
-  /// the worker before this one's outcome has been sent.
+  /// the worker before this one's outcome has been sent, and this one could crash it again.
   static boolean allowsLaterLeases(Job started, SlotEntry entry, ApplyContext context) {
-    return canSpareAttempt(started.spec(), entry, context);
+    return canSpareAttempt(started.spec(), entry, context)
+        && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && followsExpiry(entry, context));
+  }
+
+  /// Returns whether an expired lease is released instead of failed. A heartbeat or a step shows that
+  /// it has started. A job that has become at-most-once must not run again.
+  static boolean isReleasedAtExpiry(StoredLease lease, ApplyContext context) {
+    return lease.holder().isAhead()
+        && lease.timing().heartbeatAt() == null
+        && Objects.requireNonNull(context.writer().job(lease.job())).spec().policies().delivery()
+            != Guarantee.AT_MOST_ONCE;
   }
 
   /// Moves the leases that must start at once to the front of a repeated response.
@@ -50,6 +69,7 @@ final class PrefetchRules {
             .toList();
     repeated.removeAll(ahead);
     repeated.addAll(ahead);
+    repeated.sort(Comparator.comparing(each -> each.lease().holder().isAhead()));
   }
 
   /// A recurring job is limited by its overlap policy, and its next execution can end its retries.
@@ -83,7 +103,19 @@ final class PrefetchRules {
     return !RetryRules.isTooLate(expiry.plus(backoff), expiry, policy, entry, context.writer());
   }
 
+  private static boolean canBeMissed(JobSpec spec) {
+    Policies policies = spec.policies();
+    return policies.misfireMaxAge() != null
+        || (policies.misfire() == Policies.Misfire.SKIP
+            && policies.workerAbsence() == Policies.WorkerAbsence.MISFIRE);
+  }
+
   private static boolean followsExpiry(SlotEntry entry, ApplyContext context) {
+    // Only an execution that has been leased before has a lease, which saves a query for the note.
+    if (context.writer().leases().lease(entry.job(), entry.due()) != null
+        && context.note(entry, ExecutionNote.EXPIRED_AHEAD) != null) {
+      return true;
+    }
     List<Attempt> attempts =
         entry.attempt() == 1
             ? List.of()

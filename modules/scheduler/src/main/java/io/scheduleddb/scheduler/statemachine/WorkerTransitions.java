@@ -107,8 +107,9 @@ public final class WorkerTransitions {
         continue;
       }
       SlotEntry entry = context.entry(job, ticket.due());
+      boolean isAhead = taken.size() >= request.max();
       if (entry != null
-          && taken.size() >= request.max()
+          && isAhead
           && !(mayLeaseAhead && PrefetchRules.allows(job, entry, context))) {
         break;
       }
@@ -136,10 +137,8 @@ public final class WorkerTransitions {
         break;
       }
       boolean allowsLaterLeases =
-          mayLeaseAhead
-              && (taken.size() >= request.max()
-                  || PrefetchRules.allowsLaterLeases(job, entry, context));
-      StoredLease lease = lease(job, entry, ticket, command, context);
+          mayLeaseAhead && (isAhead || PrefetchRules.allowsLaterLeases(job, entry, context));
+      StoredLease lease = lease(job, entry, ticket, command, isAhead, context);
       if (lease != null) {
         mayLeaseAhead = allowsLaterLeases;
         ready.update(promoter.started(ticket, context.now()));
@@ -172,6 +171,7 @@ public final class WorkerTransitions {
       SlotEntry entry,
       QueueTicket ticket,
       LeaseCommand.TakeLeases command,
+      boolean isAhead,
       ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker target)
         || QueuePromoter.endIfTooOld(job, entry, ticket, context)) {
@@ -185,7 +185,8 @@ public final class WorkerTransitions {
             ResumableHandlers.plain(Objects.requireNonNull(ticket.work()).handler()),
             request.worker(),
             request.requestId(),
-            false);
+            false,
+            isAhead && context.has(LogFeature.EXPIRY_RELEASES_AHEAD));
     StoredLease.Timing timing =
         StoredLease.Timing.starting(
             context.now(), target.lease(), Duration.ZERO, ticket.waited(context.now()));

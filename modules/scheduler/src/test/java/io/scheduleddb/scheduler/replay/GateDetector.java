@@ -65,6 +65,8 @@ public final class GateDetector implements Predicate<String> {
           "RetentionTest#anOpenRedeliveryIsPurgedDuringARollingUpgrade",
           "PauseTest#aPauseCoversTheOutageAfterItDuringARollingUpgrade",
           "UncertainCancellationTest#itIsRefusedDuringARollingUpgrade",
+          "ExpiredPrefetchTest#itUsesAnAttemptDuringARollingUpgrade",
+          "ExpiredPrefetchTest#theNewExclusionsWaitForARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -58,11 +58,12 @@ final class LeaseCodec {
     out.maybeText(4, holder.worker());
     out.maybeText(5, holder.requestId());
     out.flag(6, holder.awaitsResponse());
+    out.flag(7, holder.isAhead());
   }
 
   private static StoredLease.Holder readHolder(ProtoFields in) {
     return new StoredLease.Holder(
-        in.text(1), in.text(2), in.maybeText(3), in.maybeText(4), in.maybeText(5), in.flag(6));
+        in.text(1), in.text(2), in.maybeText(3), in.maybeText(4), in.maybeText(5), in.flag(6), in.flag(7));
   }
 
   private static void writeTiming(ProtoWriter out, StoredLease.Timing timing) {

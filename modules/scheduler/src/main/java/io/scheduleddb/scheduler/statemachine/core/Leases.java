@@ -76,7 +76,7 @@ public final class Leases {
   public static void accepted(
       Job job, SlotEntry entry, Attempt call, LeaseTerms terms, ApplyContext context) {
     StoredLease.Holder holder =
-        new StoredLease.Holder(call.node(), job.spec().placement().name(), null, null, null, false);
+        StoredLease.Holder.receiver(call.node(), job.spec().placement().name(), false);
     Duration lateness = call.lateness().truncatedTo(ChronoUnit.MILLIS);
     StoredLease.Timing timing =
         StoredLease.Timing.starting(context.now(), terms, lateness, call.waited());
@@ -93,7 +93,7 @@ public final class Leases {
     Grant grant = context.writer().grant(entry.slot());
     String node = grant == null || grant.owners().isEmpty() ? "" : grant.owners().getFirst();
     StoredLease.Holder holder =
-        new StoredLease.Holder(node, job.spec().placement().name(), null, null, null, true);
+        StoredLease.Holder.receiver(node, job.spec().placement().name(), true);
     LeaseTerms terms = EarlyLeaseTerms.of(job, entry, context);
     StoredLease.Timing timing =
         StoredLease.Timing.starting(context.now(), terms, Duration.ZERO, Duration.ZERO);

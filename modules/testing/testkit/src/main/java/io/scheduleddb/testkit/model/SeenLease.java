@@ -62,6 +62,12 @@ public final class SeenLease {
   /// How many of the execution's attempts a shutdown has ended.
   public int shutdowns;
 
+  /// Whether it was granted ahead, in a log format that records this, and has had no heartbeat.
+  public boolean mayBeUnstarted;
+
+  /// Whether it was released because it expired while it [#mayBeUnstarted].
+  public boolean expiredAhead;
+
   public SeenLease(
       LeaseId id, JobSpec spec, LeaseTerms terms, @Nullable LeaseRequest request, Instant now) {
     this.id = id;

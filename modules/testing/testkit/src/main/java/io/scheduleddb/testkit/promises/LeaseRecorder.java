@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -14,6 +15,7 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
@@ -50,6 +52,9 @@ public final class LeaseRecorder {
 
   /// The log index at which each job was created.
   private final Map<Long, Long> creationIndexes = new HashMap<>();
+
+  /// The format of the entry that is being applied.
+  private int format;
 
   /// Creates a recorder.
   ///
@@ -124,6 +129,7 @@ public final class LeaseRecorder {
 
   private void applied(LogEntry entry, List<Reply> replies) {
     model.now = entry.time();
+    format = entry.format();
     model.purged.add(entry);
     for (int i = 0; i < replies.size(); i++) {
       Command command = entry.commands().get(i).unwrapped();
@@ -153,8 +159,7 @@ public final class LeaseRecorder {
       case LeaseCommand.ExpireLease expire -> {
         SeenLease lease = Objects.requireNonNull(model.find(expire.lease()), "an unknown lease");
         promises.forEach(promise -> promise.expired(lease));
-        lease.state = State.EXPIRED;
-        lease.notAgainBefore = expire.verdict() instanceof Verdict.Retry(var at) ? at : Instant.MIN;
+        expired(lease, expire.verdict());
       }
       case ExecutionCommand.RecordAttempt(var entry, var call, var verdict, _) -> {
         LeaseId id = new LeaseId(entry.job(), entry.due(), call.number(), 0);
@@ -175,12 +180,23 @@ public final class LeaseRecorder {
     }
   }
 
+  private void expired(SeenLease lease, Verdict verdict) {
+    lease.expiredAhead =
+        lease.mayBeUnstarted
+            && model.job(lease.id.job()).spec().policies().delivery() != Guarantee.AT_MOST_ONCE;
+    lease.state = lease.expiredAhead ? State.RELEASED : State.EXPIRED;
+    lease.notAgainBefore =
+        !lease.expiredAhead && verdict instanceof Verdict.Retry(var at) ? at : Instant.MIN;
+  }
+
   private void taken(LeaseRequest request, Reply.LeasesTaken reply, long index) {
     List<StoredLease> leases = reply.leases().stream().map(Reply.LeasesTaken.Taken::lease).toList();
     promises.forEach(promise -> promise.polled(request, leases, index));
     for (StoredLease lease : leases) {
       if (model.find(lease.id()) == null) {
         begin(lease.id(), termsOf(lease.job()), request);
+        Objects.requireNonNull(model.find(lease.id())).mayBeUnstarted =
+            leases.indexOf(lease) >= request.max() && LogFeature.EXPIRY_RELEASES_AHEAD.isIn(format);
       }
     }
   }
@@ -228,6 +244,7 @@ public final class LeaseRecorder {
           throw new IllegalStateException("only StepRecorder follows " + action);
       case LeaseReport.Heartbeat heartbeat -> {
         lease.lastSignOfLife = model.now;
+        lease.mayBeUnstarted = false;
         checkpoint = heartbeat.checkpoint();
       }
       case LeaseReport.Complete _ -> lease.state = State.COMPLETED;

@@ -77,7 +77,7 @@ final class OneLeaseAtATime extends LeasePromise {
     boolean lateCompletion =
         lease != null
             && report.action() instanceof LeaseReport.Complete
-            && (lease.state == State.EXPIRED || lease.state == State.DROPPED);
+            && (lease.state == State.EXPIRED || lease.expiredAhead || lease.state == State.DROPPED);
     check(!counts || open || lateCompletion, "an invalid token has reported", report, lease);
     // A node logs a failure without a verdict if the lease wasn't open when it arrived.
     boolean undecided = report.action() instanceof LeaseReport.Fail && report.retry() == null;

@@ -51,7 +51,7 @@ final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
         "a limited job was leased ahead",
         lease);
     check(
-        previous == null || previous.state != SeenLease.State.EXPIRED,
+        previous == null || !(previous.state == SeenLease.State.EXPIRED || previous.expiredAhead),
         "the retry of an expired lease was leased ahead",
         lease);
   }

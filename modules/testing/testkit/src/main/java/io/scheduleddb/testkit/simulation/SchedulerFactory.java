@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Creates the schedulers of simulated nodes. The scheduler's tests implement this interface, so
@@ -45,6 +46,9 @@ public interface SchedulerFactory {
   interface Starting {
     /// Returns the state machine to which the log is applied.
     StateMachine stateMachine();
+
+    /// Sets the monotonic clock, in nanoseconds.
+    void measureWith(LongSupplier nanoTime);
 
     /// Connects the scheduler to its log and, through `exchange`, to other nodes that make calls.
     Running connect(

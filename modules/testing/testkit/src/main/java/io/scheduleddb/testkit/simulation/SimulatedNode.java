@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,7 @@ public final class SimulatedNode implements AutoCloseable {
     process++;
     SchedulerFactory.Starting parts =
         cluster.schedulers().create(limits, store, this::clock, cluster.random());
+    parts.measureWith(() -> TimeUnit.MILLISECONDS.toNanos(cluster.now().toEpochMilli()));
     stateMachine = parts.stateMachine();
     log =
         new SimulatedLog(this::propose, replica::readable, replica::mayDeliver)
