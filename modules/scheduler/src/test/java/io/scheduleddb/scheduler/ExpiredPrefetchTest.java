@@ -75,7 +75,8 @@ class ExpiredPrefetchTest {
     hold();
     expire();
     assertEquals("b1", poll());
-    assertEquals(List.of(), simulation.history("b").stream().flatMap(it -> it.attempts().stream()).toList());
+    assertEquals(
+        List.of(), simulation.history("b").stream().flatMap(it -> it.attempts().stream()).toList());
     workers.advance(10);
     assertEquals("a2", poll());
   }
@@ -142,7 +143,8 @@ class ExpiredPrefetchTest {
     GrantedLease held = hold();
     expire();
     assertEquals(LeaseFixture.applied(Outcome.COMPLETED), workers.report(held, COMPLETE));
-    assertEquals(new ReportResult.Accepted(false, Outcome.COMPLETED, null), workers.report(held, COMPLETE));
+    assertEquals(
+        new ReportResult.Accepted(false, Outcome.COMPLETED, null), workers.report(held, COMPLETE));
     assertEquals("", poll());
     assertEquals(1, workers.attempts("b").size());
   }
@@ -194,7 +196,8 @@ class ExpiredPrefetchTest {
             .set(JobSchema.QUEUE, "work")
             .set(JobSchema.HANDLER, "run")
             .set(JobSchema.DELIVERY, Guarantee.AT_MOST_ONCE);
-    simulation.ask(jobs -> jobs.replace(new JobDraft(once, null, null, NamespaceName.DEFAULT), ALWAYS));
+    simulation.ask(
+        jobs -> jobs.replace(new JobDraft(once, null, null, NamespaceName.DEFAULT), ALWAYS));
     expire();
     assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("b"));
   }

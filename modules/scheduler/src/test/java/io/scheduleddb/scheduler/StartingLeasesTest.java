@@ -104,8 +104,8 @@ class StartingLeasesTest {
 
   @Test
   void pausingAHeldJobWaits() {
-    simulation.askServices(services ->
-        services.pauses().pause(new JobId("b"), null, null, null, Precondition.none()));
+    simulation.askServices(
+        services -> services.pauses().pause(new JobId("b"), null, null, null, Precondition.none()));
     assertTrue(waits());
   }
 
@@ -133,11 +133,14 @@ class StartingLeasesTest {
     SequencedMap<String, JobDraft> children = new LinkedHashMap<>();
     JobValues child = new JobValues().set(JobSchema.QUEUE, "work").set(JobSchema.HANDLER, "run");
     for (String key : List.of("x", "y")) {
-      children.put(key, new JobDraft(child.copy().set(JobSchema.DELAY, Duration.ZERO), null, null, NamespaceName.DEFAULT));
+      children.put(
+          key,
+          new JobDraft(
+              child.copy().set(JobSchema.DELAY, Duration.ZERO), null, null, NamespaceName.DEFAULT));
     }
     String parent = leases.getFirst().token();
-    simulation.askServices(
-        services -> services.steps().createChildren(parent, NamespaceName.DEFAULT, "all", children));
+    simulation.askServices(services ->
+        services.steps().createChildren(parent, NamespaceName.DEFAULT, "all", children));
     workers.advance(2);
     assertEquals(2, workers.poll(POLL).size());
     simulation.apply(cancel("a"));

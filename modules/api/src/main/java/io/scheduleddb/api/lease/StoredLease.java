@@ -69,7 +69,8 @@ public record StoredLease(
   /// @param handler null for a callback
   /// @param awaitsResponse whether a report opened the lease before its call's response was
   ///   recorded
-  /// @param isAhead whether the lease was beyond the `max` of its poll, and so may wait in the worker
+  /// @param isAhead whether the lease was beyond the `max` of its poll, and so may wait in the
+  ///   worker
   public record Holder(
       String node,
       String queue,

@@ -67,7 +67,8 @@ public final class StartingLeases {
     stop(grant -> grant.queue.equals(queue), new Stop(NamespaceName.of(queue)));
   }
 
-  /// Stops the leases of a namespace, or all if it is null. The request can come from any namespace.
+  /// Stops the leases of a namespace, or all if it is null. The request can come from any
+  /// namespace.
   public void stopAll(@Nullable NamespaceName namespace) {
     stop(
         grant -> namespace == null || NamespaceName.of(grant.queue).equals(namespace),

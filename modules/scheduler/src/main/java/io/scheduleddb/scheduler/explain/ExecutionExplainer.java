@@ -80,8 +80,7 @@ public final class ExecutionExplainer {
       case COMPLETED -> Verdict.RAN;
       case FAILED, TIMEOUT -> Verdict.FAILED;
       case UNKNOWN -> Verdict.UNKNOWN;
-      case CANCELLED, SKIPPED, MISSED ->
-{
+      case CANCELLED, SKIPPED, MISSED -> {
         if (!execution.attempts().isEmpty()) {
           yield Verdict.FAILED;
         }

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Handles "retry now" and the cluster-wide delivery pause.
-public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<LogPosition> applied, StartingLeases starting)
+public record ReplicatedDeliveryService(
+    CommandClient commandClient, Supplier<LogPosition> applied, StartingLeases starting)
     implements DeliveryService {
   @Override
   public Job retryNow(

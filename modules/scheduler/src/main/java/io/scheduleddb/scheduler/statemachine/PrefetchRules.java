@@ -27,9 +27,9 @@ import java.util.Objects;
 /// Decides which executions may wait in a worker, and what the expiry of such a lease costs.
 ///
 /// Such a lease starts later than the server assumes, so no limit may count it. If the worker
-/// crashes, nothing shows whether the lease has started. Its execution must therefore be repeatable,
-/// and able to wait for the expiry. The expiry uses no attempt, and the next lease isn't granted
-/// ahead, so an execution that crashes its worker still runs out of attempts.
+/// crashes, nothing shows whether the lease has started. Its execution must therefore be
+/// repeatable, and able to wait for the expiry. The expiry uses no attempt, and the next lease
+/// isn't granted ahead, so an execution that crashes its worker still runs out of attempts.
 final class PrefetchRules {
 
   private PrefetchRules() {}
@@ -48,8 +48,8 @@ final class PrefetchRules {
         && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && followsExpiry(entry, context));
   }
 
-  /// Returns whether an expired lease is released instead of failed. A heartbeat or a step shows that
-  /// it has started. A job that has become at-most-once must not run again.
+  /// Returns whether an expired lease is released instead of failed. A heartbeat or a step shows
+  /// that it has started. A job that has become at-most-once must not run again.
   static boolean isReleasedAtExpiry(StoredLease lease, ApplyContext context) {
     return lease.holder().isAhead()
         && lease.timing().heartbeatAt() == null

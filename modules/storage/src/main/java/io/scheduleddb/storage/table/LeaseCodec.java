@@ -63,7 +63,13 @@ final class LeaseCodec {
 
   private static StoredLease.Holder readHolder(ProtoFields in) {
     return new StoredLease.Holder(
-        in.text(1), in.text(2), in.maybeText(3), in.maybeText(4), in.maybeText(5), in.flag(6), in.flag(7));
+        in.text(1),
+        in.text(2),
+        in.maybeText(3),
+        in.maybeText(4),
+        in.maybeText(5),
+        in.flag(6),
+        in.flag(7));
   }
 
   private static void writeTiming(ProtoWriter out, StoredLease.Timing timing) {

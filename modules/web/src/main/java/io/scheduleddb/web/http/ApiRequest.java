@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lifecycle the node's lifecycle state
 /// @param handler provides the limits for reading the body
 /// @param slot the request's place among those in flight
-/// @param barrier delays the response after a failover
+/// @param barrier delays the response until stopped work can no longer start
 /// @param memory the request's heap reservation, held until the response is sent
 /// @param rights the caller's permissions
 /// @param in the request's namespace; null for all namespaces
@@ -61,7 +61,7 @@ public record ApiRequest(
     QueryParameters query,
     RequestHandler handler,
     RequestSlots.Slot slot,
-    TakeoverBarrier barrier,
+    StopBarrier barrier,
     MemoryPool.Part memory,
     AccessRights rights,
     @Nullable NamespaceName in,

@@ -45,8 +45,8 @@ public record Endpoint(
     /// It only lifts a pause or an alert, so its response doesn't wait: a client that timed out
     /// would repeat it, and get a conflict. It is dropped if its client has gone.
     RELEASES_WORK,
-    /// It may cancel, pause, change or delete work, so its response waits at the [TakeoverBarrier].
-    /// It is dropped if its client has gone. This is the default for every method but `GET`.
+    /// It may cancel, pause, change or delete work, so its response waits at the [StopBarrier]. It
+    /// is dropped if its client has gone. This is the default for every method but `GET`.
     MAY_STOP_WORK
   }
 

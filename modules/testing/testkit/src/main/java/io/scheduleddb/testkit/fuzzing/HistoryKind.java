@@ -58,7 +58,7 @@ public enum HistoryKind {
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play()),
   LATE_CALLS(10, 2, setup -> new LateCallsHistory(setup).play()),
   LATE_POLLS(10, 0, setup -> new LatePollsHistory(setup).play()),
-  LEASES_AHEAD(20, 13, setup -> new LeasesAheadHistory(setup).play()),
+  LEASES_AHEAD(40, 13, setup -> new LeasesAheadHistory(setup).play()),
   LATE_WAKES(20, 2, setup -> new LateWakesHistory(setup).play()),
   FAILING_PIPELINE(20, 18, setup -> new FailingPipelineHistory(setup).play()),
   MAX_AGE(10, 4, setup -> new MaxAgeHistory(setup).play()),

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// A random history of workers that lease ahead, and are killed and frozen. Meanwhile, a user pauses
-/// their queue, all deliveries or one job. [LeasingAheadHarmsNothing] must hold.
+/// A random history of workers that lease ahead, and are killed and frozen. Meanwhile, a user
+/// pauses their queue, all deliveries or one job. [LeasingAheadHarmsNothing] must hold.
 final class LeasesAheadHistory {
   private static final String QUEUE = "work";
   private static final int BATCHES = 6;
@@ -119,8 +119,7 @@ final class LeasesAheadHistory {
   }
 
   private static void resume(JobId job, Services services) {
-    if (services.jobs().job(job, Consistency.LINEARIZABLE).status()
-        == JobStatus.PAUSED) {
+    if (services.jobs().job(job, Consistency.LINEARIZABLE).status() == JobStatus.PAUSED) {
       services.pauses().resume(job, null, null, Precondition.none());
     }
   }

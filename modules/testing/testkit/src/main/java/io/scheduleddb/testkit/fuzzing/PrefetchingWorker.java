@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Random;
 
 /// A worker with one slot that leases ahead as the SDKs do. It runs the leases of one response in
-/// turn, and reports them together. Its process can be frozen or killed at any time, and a job whose
-/// ID begins with [#CRASHING] kills it.
+/// turn, and reports them together. Its process can be frozen or killed at any time, and a job
+/// whose ID begins with [#CRASHING] kills it.
 final class PrefetchingWorker {
   static final String CRASHING = "crashing";
 

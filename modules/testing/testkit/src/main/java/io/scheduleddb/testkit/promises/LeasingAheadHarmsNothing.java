@@ -24,7 +24,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Checks one-time jobs whose handlers either succeed or crash their worker, and send no heartbeats.
+/// Checks one-time jobs whose handlers either succeed or crash their worker, and send no
+/// heartbeats.
 ///
 /// A lease that was granted ahead never starts during a pause, and its expiry costs no attempt and
 /// no backoff. So a job fails only if as many other leases have expired as it has attempts. A job

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// deletion that it has succeeded.
 ///
 /// One instance belongs to one request, and is confined to its thread.
-public final class TakeoverBarrier {
+public final class StopBarrier {
   private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration WORKER_POLL = Duration.ofMillis(5);
 
@@ -30,7 +30,7 @@ public final class TakeoverBarrier {
 
   private @Nullable Armed armed;
 
-  TakeoverBarrier() {}
+  StopBarrier() {}
 
   /// Makes the request's response wait.
   void arm(DeliveryService deliveries, NamespaceName namespace) {
