@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.MemberStatus;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.regex.Matcher;
@@ -52,7 +53,7 @@ final class SteeredConnectionsTest {
 
   @Test
   void aFollowerClosesAConnectionAfterRespondingToItsEighthWrite() throws IOException {
-    server.replicator.follow();
+    server.replicator.follow(MemberStatus.UP);
     assertStaysOpen(7, CREATE, 201);
 
     RawHttp.send(socket, CREATE);
@@ -66,7 +67,7 @@ final class SteeredConnectionsTest {
   void aLeaderKeepsItsConnectionsUntilItFollowsAnother() throws IOException {
     assertStaysOpen(10, CREATE, 201);
 
-    server.replicator.follow();
+    server.replicator.follow(MemberStatus.UP);
 
     assertStaysOpen(7, CREATE, 201);
     RawHttp.send(socket, CREATE);
@@ -81,8 +82,21 @@ final class SteeredConnectionsTest {
   }
 
   @Test
+  void aFollowerKeepsItsConnectionsWhileAMemberDoesNotRespond() throws IOException {
+    server.replicator.follow(MemberStatus.UNKNOWN);
+    assertStaysOpen(8, CREATE, 201);
+    server.replicator.follow(MemberStatus.DOWN);
+    assertStaysOpen(15, CREATE, 201);
+
+    server.replicator.follow(MemberStatus.BEHIND);
+    RawHttp.send(socket, CREATE);
+
+    assertTrue(readCloses(201));
+  }
+
+  @Test
   void readsAndRejectedWritesDoNotCount() throws IOException {
-    server.replicator.follow();
+    server.replicator.follow(MemberStatus.UP);
 
     assertStaysOpen(10, "GET /jobs HTTP/1.1\r\nHost: h\r\n\r\n", 200);
     assertStaysOpen(10, post("{\"delay\":\"soon\"}"), 400);
@@ -91,7 +105,7 @@ final class SteeredConnectionsTest {
 
   @Test
   void aFollowerKeepsTheConnectionsOfOtherNodes() throws IOException {
-    server.replicator.follow();
+    server.replicator.follow(MemberStatus.UP);
     String pulse =
         "POST /cluster/link/pulse HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\n"
                 .formatted(RunningServer.TOKEN)
@@ -102,11 +116,11 @@ final class SteeredConnectionsTest {
 
   @Test
   void aFollowerRespondsToEveryPipelinedRequestBeforeItCloses() throws IOException {
-    server.replicator.follow();
+    server.replicator.follow(MemberStatus.UP);
 
-    RawHttp.send(socket, CREATE.repeat(20));
+    RawHttp.send(socket, CREATE.repeat(24));
 
-    for (int i = 1; i < 20; i++) {
+    for (int i = 1; i < 24; i++) {
       assertFalse(readCloses(201), "response " + i + " closed the connection");
     }
     assertTrue(readCloses(201));

@@ -50,12 +50,21 @@ public final class StubReplicator implements Replicator {
     return confirmed;
   }
 
-  /// Acts as a follower of `n2`.
-  void follow() {
+  /// Acts as a follower of `n2`, in a cluster whose third member has the status `third`.
+  void follow(MemberStatus third) {
     confirmed = false;
+    List<ClusterView.Member> members =
+        List.of(
+            member("n1~a", ClusterView.Role.FOLLOWER, MemberStatus.UP),
+            member("n2~b", ClusterView.Role.LEADER, MemberStatus.UP),
+            member("n3~c", ClusterView.Role.FOLLOWER, third));
     view =
         new ClusterView(
-            "n1", "n1~a", ClusterView.Role.FOLLOWER, "n2~b", 4, 42, 42, MEMBERS, null, null, true);
+            "n1", "n1~a", ClusterView.Role.FOLLOWER, "n2~b", 4, 42, 42, members, null, null, true);
+  }
+
+  private static ClusterView.Member member(String id, ClusterView.Role role, MemberStatus status) {
+    return new ClusterView.Member(id, "host:7000", "host:8080", role, status, -1, null);
   }
 
   @Override

@@ -36,7 +36,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   private final ResponseSink sink;
   private final DataReader reader;
   private final ServerConnection http1;
-  private int forwardedWrites;
+  private long forwardedWrites;
 
   ClientConnection(
       ConnectionContext socket,
@@ -70,9 +70,8 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   }
 
   /// Counts a write that this node forwarded to the leader, and returns the count.
-  int countForwardedWrite() {
-    forwardedWrites = Math.min(forwardedWrites + 1, LeaderSteering.MAX_WRITES);
-    return forwardedWrites;
+  long countForwardedWrite() {
+    return ++forwardedWrites;
   }
 
   /// Returns whether the client has sent more than the node has read, such as a further request,

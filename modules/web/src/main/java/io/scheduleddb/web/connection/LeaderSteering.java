@@ -1,5 +1,7 @@
 package io.scheduleddb.web.connection;
 
+import io.scheduleddb.api.log.ClusterView;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Replicator;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -15,22 +17,25 @@ import java.util.function.LongSupplier;
 /// more strictly with TLS, whose handshake costs more than a write. Such a client can use up that
 /// rate, but it only delays the others: every connection is closed after [#MAX_WRITES].
 ///
+/// Nothing is closed while a member doesn't respond. A Service keeps routing to a frozen node for
+/// many seconds, so a client that has just escaped from it could be sent back.
+///
 /// Thread-safe.
 public final class LeaderSteering {
-  /// The forwarded writes after which a connection is closed if the rate limit allows it.
-  static final int MIN_WRITES = 8;
+  /// The forwarded writes on a connection between two attempts to close it.
+  private static final int WRITES_PER_CHECK = 8;
 
   /// The forwarded writes after which a connection is closed regardless of the rate limit. A TLS
   /// handshake is a negligible part of their cost.
-  static final int MAX_WRITES = 500;
+  static final int MAX_WRITES = 512;
 
   /// The number of early closes that a node allows at once, as after a change of the leader.
   static final int BURST = 200;
 
   /// The time in which the node earns one early close.
-  static final Duration PLAIN_INTERVAL = Duration.ofMillis(200);
+  private static final Duration PLAIN_INTERVAL = Duration.ofMillis(200);
 
-  static final Duration TLS_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration TLS_INTERVAL = Duration.ofSeconds(10);
 
   private final LongSupplier nanoTime;
   private final long intervalNanos;
@@ -50,20 +55,27 @@ public final class LeaderSteering {
   /// response should close the connection.
   public boolean closesAfterWrite(Replicator replicator) {
     ClientConnection connection = ClientConnection.current();
-    // A leader that its majority hasn't confirmed lately may not deliver either. Only the view
-    // tells
-    // it from a follower, but the view is too expensive for every write.
-    return connection != null
-        && !replicator.mayDeliver()
-        && closesAfter(connection.countForwardedWrite())
-        && !replicator.view().leads()
+    if (connection == null || replicator.mayDeliver()) {
+      return false;
+    }
+    long writes = connection.countForwardedWrite();
+    return writes % WRITES_PER_CHECK == 0
+        && followsInRespondingCluster(replicator.view())
+        && closesAfter(writes)
         && !connection.hasPipelinedRequest();
+  }
+
+  private static boolean followsInRespondingCluster(ClusterView view) {
+    return !view.leads()
+        && view.members().stream()
+            .map(ClusterView.Member::status)
+            .noneMatch(status -> status == MemberStatus.DOWN || status == MemberStatus.UNKNOWN);
   }
 
   /// Returns whether to close a connection with this many forwarded writes, and charges an early
   /// close to the rate limit.
-  boolean closesAfter(int writes) {
-    return writes >= MAX_WRITES || (writes >= MIN_WRITES && tryAcquire());
+  boolean closesAfter(long writes) {
+    return writes >= MAX_WRITES || tryAcquire();
   }
 
   private synchronized boolean tryAcquire() {

@@ -2,7 +2,6 @@ package io.scheduleddb.web.connection;
 
 import static io.scheduleddb.web.connection.LeaderSteering.BURST;
 import static io.scheduleddb.web.connection.LeaderSteering.MAX_WRITES;
-import static io.scheduleddb.web.connection.LeaderSteering.MIN_WRITES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,37 +18,31 @@ final class LeaderSteeringTest {
   private final LeaderSteering plain = new LeaderSteering(() -> nanos, false);
   private final LeaderSteering tls = new LeaderSteering(() -> nanos, true);
 
-  private static long closes(LeaderSteering steering, int writes) {
-    return IntStream.range(0, 10 * BURST).filter(_ -> steering.closesAfter(writes)).count();
-  }
-
-  @Test
-  void connectionsWithFewWritesStayOpenAndLeaveTheBurstToOthers() {
-    assertEquals(0, closes(plain, MIN_WRITES - 1));
-    assertEquals(BURST, closes(plain, MIN_WRITES));
+  private static long earlyCloses(LeaderSteering steering) {
+    return IntStream.range(0, 10 * BURST).filter(_ -> steering.closesAfter(8)).count();
   }
 
   @Test
   void closesAtALimitedRateAfterTheBurstAndLessOftenWithTls() {
-    assertEquals(BURST, closes(plain, MIN_WRITES));
-    assertEquals(BURST, closes(tls, MIN_WRITES));
+    assertEquals(BURST, earlyCloses(plain));
+    assertEquals(BURST, earlyCloses(tls));
 
     nanos += Duration.ofSeconds(20).toNanos();
 
-    assertEquals(100, closes(plain, MIN_WRITES));
-    assertEquals(2, closes(tls, MIN_WRITES));
+    assertEquals(100, earlyCloses(plain));
+    assertEquals(2, earlyCloses(tls));
   }
 
   @Test
   void anIdleNodeSavesUpOnlyOneBurst() {
     nanos += Duration.ofDays(1).toNanos();
 
-    assertEquals(BURST, closes(plain, MIN_WRITES));
+    assertEquals(BURST, earlyCloses(plain));
   }
 
   @Test
   void aClientThatUsesUpTheRateOnlyDelaysOthers() {
-    assertEquals(BURST, closes(plain, MIN_WRITES));
+    assertEquals(BURST, earlyCloses(plain));
 
     assertFalse(plain.closesAfter(MAX_WRITES - 1));
     assertTrue(plain.closesAfter(MAX_WRITES));
