@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -54,6 +55,11 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   @Override
   public boolean deposedLeaderMayCall() {
     return all.deposedLeaderMayCall();
+  }
+
+  @Override
+  public boolean workerMayStartStoppedJob(NamespaceName namespace) {
+    return all.workerMayStartStoppedJob(namespace);
   }
 
   @Override
