@@ -773,8 +773,9 @@ paths:
       description: |
         Delivers the scheduled times oldest first at `CATCH_UP_RATE`, one at a time unless `overlap_policy` is `allow`.
         Skips executions that have completed or are open, and times that the schedule has yet to reach. Repeating the
-        request therefore runs only those again that have failed, unless it has `include_completed`. One request covers
-        up to 10,000 scheduled times, and `next_from` is the `from` for the next request.
+        request therefore runs only those again that have failed, unless it has `include_completed`. Without that
+        field, times whose history has expired get 409. One request covers up to 10,000 scheduled times, and `next_from`
+        is the `from` for the next request.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - name: dry_run

@@ -218,7 +218,8 @@ public final class Scheduler {
     ReplicatedPauseService pauses =
         new ReplicatedPauseService(commandClient, checks, dueTimes, clock);
     ReplicatedRedeliveryService redeliveries =
-        new ReplicatedRedeliveryService(commandClient, checks, dueTimes, clock);
+        new ReplicatedRedeliveryService(
+            commandClient, checks, dueTimes, clock, options.retention());
     InsightService insight = insight(commandClient, checks, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
     ReplicatedQueueService queues =

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backfills. The jobs are due every minute, beginning an hour before the start, and a call takes a
@@ -104,6 +105,31 @@ class BackfillTest {
     backfill(span(-1_800, 0, Overlap.ALLOW, false));
     simulation.advance(Duration.ofMillis(900));
     assertEquals(30, simulation.deliveries().size());
+  }
+
+  @Test
+  void refusesTimesWhoseHistoryHasExpired() {
+    advance(115);
+    simulation.sleep(Duration.ofDays(30));
+    advance(120);
+    int calls = dues().size();
+    Backfill expired = span(60, 121, null, false);
+    for (Executable request : List.<Executable>of(() -> plan(expired), () -> backfill(expired))) {
+      String message = assertThrows(ProblemException.class, request).getMessage();
+      assertTrue(message.contains("set from to " + in(300) + " or later"), message);
+    }
+    assertEquals(1, plan(span(300, 301, null, false)).backfilled().taken());
+    assertEquals(calls, dues().size());
+    assertEquals(new Backfilled(2, 0, null), backfill(span(60, 121, null, true)));
+    advance(5);
+    assertEquals(new Backfilled(0, 2, null), backfill(expired), "the history has them again");
+  }
+
+  @Test
+  void aNewJobRunsTimesOlderThanTheRetention() {
+    simulation.sleep(Duration.ofDays(30).minusMinutes(10));
+    advance(30);
+    assertEquals(new Backfilled(2, 0, null), backfill(span(-3_600, -3_500, null, false)));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
@@ -17,12 +18,14 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -35,7 +38,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves redelivery and backfill requests.
 public record ReplicatedRedeliveryService(
-    CommandClient commandClient, CommandChecks checks, DueTimes dueTimes, InstantSource clock)
+    CommandClient commandClient,
+    CommandChecks checks,
+    DueTimes dueTimes,
+    InstantSource clock,
+    Duration retention)
     implements RedeliveryService {
   /// The maximum number of instants that a plan lists.
   private static final int MAX_LISTED = 100;
@@ -238,8 +245,30 @@ public record ReplicatedRedeliveryService(
         job.spec(),
         () -> {
           Span all = span(job, backfill.from(), backfill.to(), limit);
-          return backfill.again() ? all : withoutMovedRuns(all);
+          return backfill.again() ? all : withoutMovedRuns(requireHistory(all));
         });
+  }
+
+  /// Refuses times that may have succeeded although the history no longer shows it.
+  private Span requireHistory(Span span) {
+    Job job = span.job;
+    Instant oldest = clock.instant().minus(retention);
+    JobStore.Reader reader = commandClient.reader();
+    boolean hasExpired =
+        job.createdAt().isBefore(oldest)
+            && span.times.stream()
+                .takeWhile(due -> due.isBefore(oldest))
+                .anyMatch(due ->
+                    reader.outcome(job.number(), due) == null
+                        && reader.openExecutions().entry(job.number(), due) == null);
+    if (!hasExpired) {
+      return span;
+    }
+    Instant safe = dueTimes.search(job.spec()).next(oldest);
+    throw new ProblemException(
+        Problem.Kind.CONFLICT,
+        "job \"%s\" may have completed some of these times, because its history is kept for only %s; set from to %s or later, or set include_completed to run them anyway"
+            .formatted(job.id(), DurationText.of(retention), safe == null ? oldest : safe));
   }
 
   /// Omits the times whose runs an earlier calendar had placed on other days.
