@@ -14,8 +14,8 @@ patches:
         name: any
       spec:
         metrics:
-          # 70% of the CPU limit, which is five times the request in every overlay. Busy nodes that are on time don't
-          # need more replicas.
+          # 70% of the CPU limit, which is five times the request. Busy nodes that are on time don't need more
+          # replicas.
           - type: Resource
             resource:
               name: cpu
@@ -54,3 +54,9 @@ patches:
               - type: Pods
                 value: 1
                 periodSeconds: 600
+  # 70% of the limit of ../two-cpus.
+  - target:
+      kind: HorizontalPodAutoscaler
+      annotationSelector: scheduled-db/cpu-limit=2
+    patch: |-
+      - {op: replace, path: /spec/metrics/0/resource/target, value: {type: AverageValue, averageValue: 1400m}}

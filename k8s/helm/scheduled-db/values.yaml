@@ -29,12 +29,13 @@ autoscaling:
   # To fix the size of the cluster, set maxReplicas to replicas instead.
   enabled: true
   maxReplicas: 7
-  # In percent of the CPU request. 250 is half of the default limit.
-  cpuUtilization: 250
+  # In percent of the CPU request. 500 is half of the default limit; adjust it if you change `resources`.
+  cpuUtilization: 500
 
+# With a limit of one CPU or less, a node runs without the JVM's optimizing compiler, and is slower.
 resources:
   requests: {cpu: 200m, memory: 256Mi}
-  limits: {cpu: 1000m, memory: 1Gi}
+  limits: {cpu: 2000m, memory: 1Gi}
 
 # To change the size after the installation, follow "Enlarging the volumes" in k8s/helm.md. The class can't be changed.
 storage:

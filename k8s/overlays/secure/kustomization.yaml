@@ -1,5 +1,5 @@
-# Production with API keys, the network policy and backups. Install it with `scripts/deploy apply secure` or
-# `make k8s-deploy OVERLAY=secure`, which generate its Secrets.
+# Production with API keys, the network policy, backups and a limit of two CPUs. Install it with
+# `scripts/deploy apply secure` or `make k8s-deploy OVERLAY=secure`, which generate its Secrets.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -45,6 +45,7 @@ transformers:
       - {kind: NetworkPolicy, path: metadata/name}
 # Keep this list at the end of the file, so that appended lines extend it.
 components:
+  - ../../components/two-cpus
   - ../../components/backups
   - ../../components/backups-archive
   - ../../components/api-keys

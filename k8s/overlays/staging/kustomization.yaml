@@ -54,6 +54,10 @@ patches:
                   limits:
                     cpu: 500m
                     memory: 512Mi
+  # Components apply before these patches, so this restores the limit of components/two-cpus if it is listed below.
+  - target: {kind: StatefulSet, annotationSelector: scheduled-db/cpu-limit=2}
+    patch: |-
+      - {op: replace, path: /spec/template/spec/containers/0/resources/limits/cpu, value: 2000m}
   - patch: |-
       apiVersion: autoscaling/v2
       kind: HorizontalPodAutoscaler

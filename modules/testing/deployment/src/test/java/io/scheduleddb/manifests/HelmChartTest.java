@@ -20,18 +20,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The Helm chart renders the same objects as the overlays. They mount files differently, which
-/// [FileSettingsTest] covers.
+/// The Helm chart renders the same objects as the overlays with two CPUs. They mount files
+/// differently, which [FileSettingsTest] covers.
 class HelmChartTest {
   private static final String PRODUCTION = "environment=production";
   private static final String HARDENED =
       "apiKeys=true,secretName=scheduled-db-secrets,networkPolicy=true,backups.enabled=true,"
           + "certificatesSecretName=scheduled-db-certificates,ingress.host=";
 
-  /// The labels and annotations that only Helm needs.
-  private static final Set<String> HELM_ONLY =
+  /// The labels and annotations that only Helm or only kustomize needs.
+  private static final Set<String> TOOL_SPECIFIC =
       Set.of(
-          "app.kubernetes.io/managed-by", "scheduled-db/autoscaled", "scheduled-db/settings-hash");
+          "app.kubernetes.io/managed-by",
+          "scheduled-db/autoscaled",
+          "scheduled-db/cpu-limit",
+          "scheduled-db/settings-hash");
 
   /// The lists whose order has no effect. `References` checks the order of variables.
   private static final Set<String> UNORDERED =
@@ -44,12 +47,12 @@ class HelmChartTest {
 
   @Test
   void theDefaultsMatchTheMinimalOverlay() {
-    assertEquivalent(Renderings.of("minimal+gitops"), chart(PRODUCTION));
+    assertEquivalent(Renderings.of("minimal+two-cpus+gitops"), chart(PRODUCTION));
   }
 
   @Test
   void theSecurityOptionsMatchTheHardenedOverlay() {
-    Rendering overlay = Renderings.of("hardened+!files+no-monitoring+gitops");
+    Rendering overlay = Renderings.of("hardened+two-cpus+!files+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
     assertEquivalent(overlay, chart(PRODUCTION, HARDENED + host));
   }
@@ -79,7 +82,7 @@ class HelmChartTest {
 
   @Test
   void backupsToS3MatchTheComponent() {
-    Rendering overlay = Renderings.of("hardened+!files+backups-s3+no-monitoring+gitops");
+    Rendering overlay = Renderings.of("hardened+two-cpus+!files+backups-s3+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");
     assertEquivalent(
         overlay, chart(PRODUCTION, "backups.secretName=scheduled-db-backups," + HARDENED + host));
@@ -88,14 +91,14 @@ class HelmChartTest {
   @Test
   void continuousBackupsMatchTheComponent() {
     assertEquivalent(
-        Renderings.of("hardened+!files+!tls+backups-archive+no-monitoring+gitops"),
+        Renderings.of("hardened+two-cpus+!files+!tls+backups-archive+no-monitoring+gitops"),
         chart(PRODUCTION, "backups.archiveDays=7", HARDENED));
   }
 
   @Test
   void theRouteAndTheAssignedUidMatchTheComponents() {
     assertEquivalent(
-        Renderings.of("hardened+!files+!tls+http-route+no-monitoring+assigned-uid+gitops"),
+        Renderings.of("hardened+two-cpus+!files+!tls+http-route+no-monitoring+assigned-uid+gitops"),
         chart(
             PRODUCTION,
             "assignedUid=true",
@@ -107,7 +110,7 @@ class HelmChartTest {
   @Test
   void aRouteInTheMinimalOverlayMatchesTheChart() {
     assertEquivalent(
-        Renderings.of("minimal+http-route+gitops"),
+        Renderings.of("minimal+two-cpus+http-route+gitops"),
         chart(
             PRODUCTION,
             "httpRoute.parentRefs[0].name=gateway,httpRoute.parentRefs[0].sectionName=https",
@@ -117,7 +120,7 @@ class HelmChartTest {
   @Test
   void requiredClientCertificatesMatchTheComponent() {
     assertEquivalent(
-        Renderings.of("hardened+!files+!tls+client-certificates+no-monitoring+gitops"),
+        Renderings.of("hardened+two-cpus+!files+!tls+client-certificates+no-monitoring+gitops"),
         chart(PRODUCTION, "env[0].name=TLS_CLIENT_AUTH,env[0].value=required", HARDENED));
   }
 
@@ -129,7 +132,7 @@ class HelmChartTest {
       JsonObject rules = autoscaler.parts("spec.behavior." + direction).getFirst().json();
       assertEquals("Disabled", rules.remove("selectPolicy").getAsString());
     }
-    assertEquivalent(Renderings.of("minimal+gitops+maintenance"), chart);
+    assertEquivalent(Renderings.of("minimal+two-cpus+gitops+maintenance"), chart);
   }
 
   @Test
@@ -173,6 +176,7 @@ class HelmChartTest {
   private static void assertEquivalent(Rendering overlay, Rendering chart) {
     chart.manifests().forEach(each -> assertEquals(List.of(), StrictModels.problems(each)));
     assertEquals(References.broken(overlay), References.broken(chart));
+    assertEquals(overlay.cpuTargetMillis(), chart.cpuTargetMillis());
     Map<String, JsonElement> expected = normalized(overlay);
     Map<String, JsonElement> actual = normalized(chart);
     actual.remove("ConfigMap prod-scheduled-db-autoscaling-guard");
@@ -190,6 +194,12 @@ class HelmChartTest {
       }
       JsonObject object = JsonParser.parseString(text).getAsJsonObject();
       normalize(object);
+      if (each.kind().equals("HorizontalPodAutoscaler")) {
+        // The chart's target is relative to the request, and the component's is absolute.
+        new Manifest(object)
+            .parts("spec.metrics.*.resource")
+            .forEach(metric -> metric.json().remove("target"));
+      }
       objects.put(new Manifest(object).toString(), object);
     }
     return objects;
@@ -199,7 +209,7 @@ class HelmChartTest {
     if (element instanceof JsonArray array) {
       array.forEach(HelmChartTest::normalize);
     } else if (element instanceof JsonObject object) {
-      object.keySet().removeAll(HELM_ONLY);
+      object.keySet().removeAll(TOOL_SPECIFIC);
       for (String key : new ArrayList<>(object.keySet())) {
         JsonElement value = object.get(key);
         normalize(value);

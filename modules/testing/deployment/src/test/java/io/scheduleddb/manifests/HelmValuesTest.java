@@ -33,13 +33,14 @@ class HelmValuesTest {
 
   /// `helm upgrade --reuse-values` replaces the chart's defaults in the same way.
   @Test
-  void theDefaultsOfTheReleasedChartRenderTheSameObjects() throws IOException {
+  void theDefaultsOfTheReleasedChartRenderTheSameObjectsWithOneCpu() throws IOException {
     Path chart = Kustomize.copy(folder).resolve("helm/scheduled-db");
     Files.writeString(
         chart.resolve("values.yaml"),
         Files.readString(Path.of("src/test/released/values-1.5.yaml")));
     String values = "image.tag=mine,backups.enabled=true,backups.rcloneImage=mine";
-    assertEquals(Helm.chart(values), Helm.render(chart, values));
+    String oneCpu = ",resources.limits.cpu=1000m,autoscaling.cpuUtilization=250";
+    assertEquals(Helm.chart(values + oneCpu), Helm.render(chart, values));
   }
 
   @Test

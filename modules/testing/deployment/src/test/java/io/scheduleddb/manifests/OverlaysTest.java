@@ -58,7 +58,7 @@ class OverlaysTest {
     assertEquals(least, hpa.number("spec.minReplicas"));
     assertEquals(most, hpa.number("spec.maxReplicas"));
     assertEquals(List.of("cpu"), hpa.texts("spec.metrics.*.resource.name"));
-    assertTargetsShareOfTheCpuLimit(50, Renderings.of(overlay), hpa);
+    assertTargetsShareOfTheCpuLimit(50, Renderings.of(overlay));
     for (String direction : List.of("scaleUp", "scaleDown")) {
       assertEquals(List.of("1"), hpa.texts("spec.behavior." + direction + ".policies.*.value"));
     }
@@ -74,21 +74,40 @@ class OverlaysTest {
     assertEquals(
         List.of("scheduled_db_delivery_delay_seconds", "scheduled_db_delivery_backlog"),
         hpa.texts("spec.metrics.*.object.metric.name"));
-    assertTargetsShareOfTheCpuLimit(70, rendering, hpa);
+    assertTargetsShareOfTheCpuLimit(70, rendering);
     assertEquals(3600, hpa.number("spec.behavior.scaleDown.stabilizationWindowSeconds"));
   }
 
-  private static void assertTargetsShareOfTheCpuLimit(
-      int share, Rendering rendering, Manifest hpa) {
-    Manifest container = rendering.database().containers().getFirst();
-    int request = millis(container.text("resources.requests.cpu"));
-    int limit = millis(container.text("resources.limits.cpu"));
-    int percent = hpa.number("spec.metrics.*.resource.target.averageUtilization");
-    assertEquals(share * limit, percent * request);
+  @ParameterizedTest
+  @CsvSource({
+    "secure,              production",
+    "dev+two-cpus,        dev",
+    "staging+two-cpus,    staging",
+    "production+two-cpus, production"
+  })
+  void twoCpusChangeNoOtherResource(String name, String original) {
+    Manifest before = Renderings.of(original).database().containers().getFirst();
+    Manifest after = Renderings.of(name).database().containers().getFirst();
+    assertEquals(before.map("resources.requests"), after.map("resources.requests"));
+    assertEquals(
+        Map.of("cpu", "2000m", "memory", before.text("resources.limits.memory")),
+        after.map("resources.limits"));
   }
 
-  private static int millis(String cpu) {
-    return Integer.parseInt(cpu.replace("m", ""));
+  @ParameterizedTest
+  @CsvSource({
+    "secure, 50",
+    "staging+two-cpus, 50",
+    "secure+autoscaling, 70",
+    "production+two-cpus+autoscaling, 70"
+  })
+  void theAutoscalerKeepsItsShareOfTwoCpus(String name, int share) {
+    assertTargetsShareOfTheCpuLimit(share, Renderings.of(name));
+  }
+
+  private static void assertTargetsShareOfTheCpuLimit(int share, Rendering rendering) {
+    int limit = rendering.cpuMillis("limits");
+    assertEquals(List.of(share * limit / 100), rendering.cpuTargetMillis());
   }
 
   @Test

@@ -56,4 +56,24 @@ record Rendering(List<Manifest> manifests) {
   WorkloadManifest database() {
     return new WorkloadManifest(all("StatefulSet").findFirst().orElseThrow());
   }
+
+  /// Returns the nodes' CPU `requests` or `limits`, in thousandths of a CPU.
+  int cpuMillis(String kind) {
+    return millis(database().containers().getFirst().text("resources." + kind + ".cpu"));
+  }
+
+  /// Returns the CPU use per node at which each autoscaler adds a node, in thousandths of a CPU.
+  List<Integer> cpuTargetMillis() {
+    return all("HorizontalPodAutoscaler")
+        .flatMap(each -> each.parts("spec.metrics.*.resource.target").stream())
+        .map(target ->
+            target.text("type").equals("Utilization")
+                ? target.number("averageUtilization") * cpuMillis("requests") / 100
+                : millis(target.text("averageValue")))
+        .toList();
+  }
+
+  private static int millis(String cpu) {
+    return Integer.parseInt(cpu.replace("m", ""));
+  }
 }

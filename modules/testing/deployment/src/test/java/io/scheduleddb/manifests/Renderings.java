@@ -36,6 +36,7 @@ final class Renderings {
             with("dev", List.of("maintenance")),
             "hardened",
             "secure",
+            "secure+autoscaling",
             RECOMMENDED,
             RECOMMENDED + "+tls+certificates",
             "production+alertmanager",
