@@ -4,26 +4,28 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { Queue, QueueEvents, Worker } from 'bullmq';
+import { until } from './everyday-until.mjs';
 
 /**
  * @typedef {{ sentAt: number, email: string, template: string }} Payload
- * @typedef {(payload: Payload) => void} Handler
+ * @typedef {(payload: Payload) => Promise<void>} Handler
  * @typedef {(index: number, payload: Payload) => Promise<unknown>} Enqueue
- * @typedef {() => Promise<unknown>} Stop stops workers, and waits until their completions are acknowledged
+ * @typedef {() => Promise<unknown>} Stop stops a worker
  * @typedef {object} System
  * @property {Record<string, Enqueue>} enqueue creates a job of each kind that the system supports
- * @property {(concurrency: number) => Stop | Promise<Stop>} work starts a worker for each node, which handles all kinds
- *   except `backlog`
- * @property {(concurrency: number, prefetch: number) => Stop | Promise<Stop>} [drain] starts one worker for `backlog`
- * @property {(hasAllUrls: boolean) => void} [connect] selects the clients for later calls
+ * @property {(payloads: Payload[]) => Promise<unknown>} [fill] creates jobs of the kind `backlog` faster than `enqueue`
+ * @property {(queue: 'bench' | 'backlog', concurrency: number) => Stop | Promise<Stop>} work starts a worker. The queue
+ *   `bench` has all kinds except `backlog`
+ * @property {() => Promise<unknown>} [settle] waits until the server has stored the completion of all of `backlog`
+ * @property {(number: number) => void} [useQueues] selects the queues for later calls
  * @property {() => Promise<unknown>} [vacuum] removes the rows of deleted jobs
  * @property {() => Promise<unknown>} [analyze] refreshes the query planner's statistics
  */
 
 /**
- * Spreads the requests over the nodes, as a Kubernetes Service does, unless `connect` selects the client with all URLs.
+ * The callers and the worker have a client each, and so separate connections, as if they were separate processes.
  *
- * @param {string[]} urls
+ * @param {string[]} urls the one address of all nodes
  * @param {Handler} handle
  * @param {string} sdk the directory of the built SDK
  * @param {string} apiKey
@@ -32,48 +34,54 @@ import { Queue, QueueEvents, Worker } from 'bullmq';
 export async function scheduledDb(urls, handle, sdk, apiKey) {
   /** @type {typeof import('../../../sdks/typescript/src/index.js')} */
   const { ScheduledDb, defineTask } = await import(pathToFileURL(`${sdk}/index.mjs`).href);
-  const settings = { apiKey, namespace: 'default', timeoutMs: 60_000 };
-  const withOneUrl = urls.map((url) => new ScheduledDb({ ...settings, url }));
-  const withAllUrls = new ScheduledDb({ ...settings, url: urls });
-  let clients = withOneUrl;
-  const client = (/** @type {number} */ index) => clients[index % clients.length];
-  /** @type {import('../../../sdks/typescript/src/index.js').Task<Payload>} */
-  const plain = defineTask({ name: 'plain', queue: 'bench' });
-  /** @type {typeof plain} */
-  const steps = defineTask({ name: 'steps', queue: 'bench' });
-  /** @type {typeof plain} */
-  const backlog = defineTask({ name: 'backlog', queue: 'backlog' });
-  const handlers = [
-    plain.handler(async (job) => handle(job.data)),
-    steps.handler(async (job) => {
-      for (const name of ['reserve', 'charge', 'ship']) {
-        await job.step(name, () => name);
-      }
-      handle(job.data);
-    }),
-  ];
+  const settings = { url: urls[0], apiKey, namespace: 'default', timeoutMs: 60_000 };
+  const producer = new ScheduledDb(settings);
+  const consumer = new ScheduledDb(settings);
+  /** @type {(name: string, queue: string) => import('../../../sdks/typescript/src/index.js').Task<Payload>} */
+  const task = (name, queue) => defineTask({ name, queue });
+  const tasksOn = (/** @type {number} */ number) => ({
+    plain: task('plain', `bench-${number}`),
+    steps: task('steps', `bench-${number}`),
+    backlog: task('backlog', `backlog-${number}`),
+    number,
+  });
+  let tasks = tasksOn(0);
+  const handlers = {
+    bench: () => [
+      tasks.plain.handler((job) => handle(job.data)),
+      tasks.steps.handler(async (job) => {
+        for (const name of ['reserve', 'charge', 'ship']) {
+          await job.step(name, () => name);
+        }
+        await handle(job.data);
+      }),
+    ],
+    backlog: () => [tasks.backlog.handler((job) => handle(job.data))],
+  };
   const webhook = await receiver(handle);
   return {
     enqueue: {
-      plain: (index, payload) => client(index).enqueue(plain, payload),
-      steps: (index, payload) => client(index).enqueue(steps, payload),
-      backlog: (index, payload) => client(index).enqueue(backlog, payload),
-      webhook: (index, payload) => client(index).jobs.enqueue({ webhook_url: webhook, payload }),
-      result: async (index, payload) => (await client(index).enqueue(plain, payload)).result(),
+      plain: (_, payload) => producer.enqueue(tasks.plain, payload),
+      steps: (_, payload) => producer.enqueue(tasks.steps, payload),
+      backlog: (_, payload) => producer.enqueue(tasks.backlog, payload),
+      webhook: (_, payload) => producer.jobs.enqueue({ webhook_url: webhook, payload }),
+      result: async (_, payload) => (await producer.enqueue(tasks.plain, payload)).result(),
     },
-    connect(hasAllUrls) {
-      clients = hasAllUrls ? urls.map(() => withAllUrls) : withOneUrl;
+    useQueues(number) {
+      tasks = tasksOn(number);
     },
-    work(concurrency) {
-      const workers = clients.map((db) => db.work(handlers, { concurrency }));
-      return () => Promise.all(workers.map((worker) => worker.stop()));
+    work(queue, concurrency) {
+      const worker = consumer.work(handlers[queue](), { concurrency });
+      // The next turn has other queues, so it needn't wait for this worker's last poll.
+      return async () => void worker.stop();
     },
-    drain(concurrency, prefetch) {
-      // SDKs up to 1.3 ignore `prefetch`.
-      const options = { concurrency, ...(prefetch > 0 && { prefetch }) };
-      const worker = clients[0].work([backlog.handler(async (job) => handle(job.data))], options);
-      return () => worker.stop();
-    },
+    settle: () =>
+      until('the backlog is empty', async () => {
+        const queue = /** @type {{ waiting: number, leased?: number }} */ (
+          await producer.request('GET', `/queues/backlog-${tasks.number}?consistency=linearizable`)
+        );
+        return queue.waiting === 0 && !queue.leased;
+      }),
   };
 }
 
@@ -84,7 +92,7 @@ export async function scheduledDb(urls, handle, sdk, apiKey) {
  */
 async function receiver(handle) {
   const server = createServer(async (request, response) => {
-    handle(/** @type {{ data: Payload }} */ (await json(request)).data);
+    await handle(/** @type {{ data: Payload }} */ (await json(request)).data);
     response.end();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -113,17 +121,14 @@ export function bullMq(urls, handle) {
         return (await queue.add('plain', payload)).waitUntilFinished(events);
       },
     },
-    work(concurrency) {
-      const workers = urls.map(() => new Worker('bench', async (job) => handle(job.data), { connection, concurrency }));
+    work(name, concurrency) {
+      const worker = new Worker(name, (job) => handle(job.data), { connection, concurrency });
       return async () => {
-        await Promise.all([events, ...workers].map((each) => each?.close()));
+        await Promise.all([events?.close(), worker.close()]);
         events = undefined;
       };
     },
-    drain(concurrency) {
-      const worker = new Worker('backlog', async (job) => handle(job.data), { connection, concurrency });
-      return () => worker.close();
-    },
+    settle: () => until('the backlog is empty', async () => (await backlog.getJobCountByTypes('wait', 'active')) === 0),
   };
 }
 
@@ -144,7 +149,7 @@ export function etcd(urls, handle) {
         if (!response.ok) {
           throw new Error(`etcd responded with ${response.status}: ${text}`);
         }
-        handle(payload);
+        await handle(payload);
       },
     },
     work: () => async () => {},

@@ -13,8 +13,10 @@ const JOBS_BEFORE_ANALYSIS = 200;
 const [name, urls, sdk, apiKey] = process.argv.slice(2);
 /** @type {number[]} The microseconds from enqueue to handler, for each job of the current command. */
 let delays = [];
+let handlerMs = 0;
 let onHandled = () => {};
-let stopWorkers = async () => /** @type {unknown} */ (undefined);
+/** @type {import('./everyday-systems.mjs').Stop[]} */
+const workers = [];
 
 const systems = {
   'scheduled-db': scheduledDb,
@@ -30,7 +32,10 @@ if (!connect) {
 const system = await connect(urls.split(','), handle, sdk, apiKey);
 
 /** @type {import('./everyday-systems.mjs').Handler} */
-function handle({ sentAt }) {
+async function handle({ sentAt }) {
+  if (handlerMs > 0) {
+    await sleep(handlerMs);
+  }
   delays.push(microsSince(sentAt));
   onHandled();
 }
@@ -39,9 +44,12 @@ function microsSince(/** @type {number} */ start) {
   return Math.round((performance.now() - start) * 1000);
 }
 
+function payload(/** @type {number} */ index) {
+  return { sentAt: performance.now(), email: `customer-${index}@example.com`, template: 'receipt' };
+}
+
 function enqueue(/** @type {string} */ kind, /** @type {number} */ index) {
-  const payload = { sentAt: performance.now(), email: `customer-${index}@example.com`, template: 'receipt' };
-  return system.enqueue[kind](index, payload);
+  return system.enqueue[kind](index, payload(index));
 }
 
 async function allHandled(/** @type {number} */ jobs) {
@@ -110,7 +118,7 @@ async function oneAtATime(/** @type {string} */ kind, /** @type {number} */ jobs
 }
 
 /** @type {(jobs: number) => Promise<undefined>} */
-async function fill(jobs) {
+async function enqueueConcurrently(jobs) {
   let next = 0;
   let nextAnalysis = JOBS_BEFORE_ANALYSIS;
   const caller = async () => {
@@ -126,17 +134,12 @@ async function fill(jobs) {
   await Promise.all(Array.from({ length: CALLERS }, caller));
 }
 
-/** @type {(jobs: number, concurrency: number, prefetch: number) => Promise<undefined>} */
-async function drain(jobs, concurrency, prefetch) {
-  if (!system.drain) {
-    throw new Error(`${name} has no queue to drain`);
-  }
-  const stop = await system.drain(concurrency, prefetch);
+/** @type {(jobs: number, concurrency: number, sleepMs: number) => Promise<undefined>} */
+async function drain(jobs, concurrency, sleepMs) {
+  handlerMs = sleepMs;
+  workers.push(await system.work('backlog', concurrency));
   await allHandled(jobs);
-  await stop();
-  if (delays.length !== jobs) {
-    throw new Error(`${name} ran ${delays.length} handlers; expected ${jobs}`);
-  }
+  handlerMs = 0;
 }
 
 /** @type {Record<string, (...numbers: number[]) => Promise<number[] | undefined>>} */
@@ -144,14 +147,17 @@ const commands = {
   plain: arrivals('plain'),
   steps: arrivals('steps'),
   webhook: arrivals('webhook'),
-  async connect(all) {
-    system.connect?.(all !== 0);
+  async queues(number) {
+    system.useQueues?.(number);
   },
   async start(concurrency) {
-    stopWorkers = await system.work(concurrency);
+    workers.push(await system.work('bench', concurrency));
+  },
+  async settle() {
+    await system.settle?.();
   },
   async stop() {
-    await stopWorkers();
+    await Promise.all(workers.splice(0).map((stop) => stop()));
   },
   async analyze() {
     await system.vacuum?.();
@@ -169,10 +175,12 @@ const commands = {
     await allHandled(jobs);
     return waits;
   },
-  fill,
+  async fill(jobs) {
+    await (system.fill?.(Array.from({ length: jobs }, (_, index) => payload(index))) ?? enqueueConcurrently(jobs));
+  },
   drain,
-  async burst(jobs, concurrency, prefetch) {
-    await Promise.all([drain(jobs, concurrency, prefetch), fill(jobs)]);
+  async burst(jobs, concurrency, sleepMs) {
+    await Promise.all([drain(jobs, concurrency, sleepMs), enqueueConcurrently(jobs)]);
   },
 };
 

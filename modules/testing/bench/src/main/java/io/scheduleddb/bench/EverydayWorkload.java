@@ -1,5 +1,6 @@
 package io.scheduleddb.bench;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -7,8 +8,8 @@ import java.util.stream.Stream;
 
 /// The workloads of [EverydayScenario]. Its clients run these commands:
 ///
-/// - `connect ALL` selects one client for each node if `ALL` is 0, or else one with all URLs.
-/// - `start CONCURRENCY` and `stop` control one worker for each node.
+/// - `queues NUMBER` selects a pair of queues in Scheduled-DB.
+/// - `start CONCURRENCY` starts a worker, and `stop` stops all workers.
 /// - `plain JOBS RATE SEED`, `steps …` and `webhook …` enqueue jobs at a rate, evenly spaced if the
 ///   seed is 0. They respond with each job's microseconds from enqueue to the end of its handler.
 /// - `result JOBS` enqueues one job at a time, and responds with the microseconds until its result.
@@ -16,11 +17,12 @@ import java.util.stream.Stream;
 ///   with the microseconds of each of the caller's requests.
 /// - `analyze` refreshes the statistics of a system that has a query planner.
 ///
-/// The other commands use a second queue, which the workers of `start` don't poll:
+/// The other commands use a second queue, which the worker of `start` doesn't poll:
 ///
-/// - `fill JOBS` enqueues with 64 callers.
-/// - `drain JOBS CONCURRENCY PREFETCH` runs one worker until its last completion is acknowledged.
-/// - `burst JOBS CONCURRENCY PREFETCH` does both at once.
+/// - `fill JOBS` enqueues in the fastest way.
+/// - `drain JOBS CONCURRENCY HANDLER_MILLIS` starts a worker, and waits for its last handler.
+/// - `settle` waits until the server has stored all completions.
+/// - `burst JOBS CONCURRENCY HANDLER_MILLIS` drains while 64 callers enqueue.
 /// - `sequential JOBS RATE SEED` enqueues with one caller, while plain jobs arrive at random at a
 ///   rate. It responds with the microseconds of each of the caller's requests.
 enum EverydayWorkload {
@@ -33,44 +35,52 @@ enum EverydayWorkload {
   WEBHOOKS("webhook", 20, 0),
   STEPS("steps", 20, 0),
   IDLE("plain", 0, 0),
-  RESULT("result", 60, 0),
-  FOUR_SLOTS("drain", 400, 4),
-  ONE_SLOT("drain", 100, 1),
-  FOUR_SLOTS_ALL_URLS("drain", 400, 4),
-  ONE_SLOT_ALL_URLS("drain", 100, 1),
-  FOUR_SLOTS_PREFETCH("drain", 400, 4),
-  ONE_SLOT_PREFETCH("drain", 250, 1),
-  SEQUENTIAL("sequential", 50, 0),
-  SEQUENTIAL_ALL_URLS("sequential", 50, 0),
-  SEQUENTIAL_HANDLED("handled", 50, 0),
-  SEQUENTIAL_HANDLED_ALL_URLS("handled", 50, 0),
-  SEQUENTIAL_BESIDE_100("sequential", 50, 0),
-  BURST("burst", 1000, 100);
+  RESULT("result", 100, 0),
+  SEQUENTIAL("sequential", 100, 0),
+  SEQUENTIAL_HANDLED("handled", 100, 0),
+  SEQUENTIAL_BESIDE_100("sequential", 100, 0),
+  SEQUENTIAL_SLOW_SYNC("sequential", 100, 0),
+  SEQUENTIAL_BESIDE_100_SLOW_SYNC("sequential", 100, 0),
+  ONE_SLOT("drain", 1000, 1),
+  ONE_SLOT_PYTHON("drain", 1000, 1),
+  ONE_SLOT_JAVA("drain", 1000, 1),
+  FOUR_SLOTS("drain", 1500, 4),
+  FOUR_SLOTS_PYTHON("drain", 1500, 4),
+  FOUR_SLOTS_JAVA("drain", 1500, 4),
+  FOUR_SLOTS_5MS("drain", 500, 4),
+  FOUR_SLOTS_50MS("drain", 70, 4),
+  BURST("burst", 1500, 100);
 
-  /// The workloads of `--figures small-workers`.
+  /// The language of a worker. Peers always use Node.js.
+  enum Language {
+    TYPESCRIPT,
+    PYTHON,
+    JAVA
+  }
+
+  /// The workloads of `--figures small-workers`, with those that warm a new cluster least first.
   private static final List<EverydayWorkload> SMALL_WORKERS =
       List.of(
-          RANDOM_20,
-          RANDOM_100,
-          SEQUENTIAL,
-          SEQUENTIAL_ALL_URLS,
-          SEQUENTIAL_HANDLED,
-          SEQUENTIAL_HANDLED_ALL_URLS,
-          SEQUENTIAL_BESIDE_100,
-          FOUR_SLOTS,
-          FOUR_SLOTS_ALL_URLS,
-          FOUR_SLOTS_PREFETCH,
-          ONE_SLOT,
-          ONE_SLOT_ALL_URLS,
-          ONE_SLOT_PREFETCH,
-          BURST);
+          RANDOM_20, RANDOM_100, SEQUENTIAL, SEQUENTIAL_BESIDE_100, ONE_SLOT, FOUR_SLOTS, BURST);
+
+  /// The workloads of `--figures variants`.
+  private static final List<EverydayWorkload> VARIANTS =
+      List.of(
+          SEQUENTIAL_SLOW_SYNC,
+          SEQUENTIAL_BESIDE_100_SLOW_SYNC,
+          ONE_SLOT_PYTHON,
+          ONE_SLOT_JAVA,
+          FOUR_SLOTS_PYTHON,
+          FOUR_SLOTS_JAVA,
+          FOUR_SLOTS_5MS,
+          FOUR_SLOTS_50MS);
 
   final String command;
 
-  /// The number of jobs for each of `--seconds`. Only arrivals are paced by it.
+  /// The jobs per second: the pace of arrivals, or else the estimate for a system's first run.
   final int rate;
 
-  /// The concurrency of a drain or a burst, or 0 if the workers run throughout.
+  /// The concurrency of a drain or a burst, or 0 if a worker runs throughout.
   final int slots;
 
   EverydayWorkload(String command, int rate, int slots) {
@@ -96,13 +106,17 @@ enum EverydayWorkload {
     if (name.equals("small-workers")) {
       return SMALL_WORKERS.stream();
     }
+    if (name.equals("variants")) {
+      return VARIANTS.stream();
+    }
     for (EverydayWorkload workload : values()) {
       if (workload.toString().equals(name)) {
         return Stream.of(workload);
       }
     }
     throw new IllegalArgumentException(
-        "--figures has " + name + "; expected small-workers or any of " + List.of(values()));
+        "--figures has %s; expected small-workers, variants or any of %s"
+            .formatted(name, List.of(values())));
   }
 
   boolean isRandom() {
@@ -113,8 +127,14 @@ enum EverydayWorkload {
     return command.equals("drain");
   }
 
+  /// Returns whether one caller awaits each request.
   boolean isSequential() {
-    return name().startsWith("SEQUENTIAL");
+    return name().startsWith("SEQUENTIAL") || this == RESULT;
+  }
+
+  /// Returns whether the jobs arrive at [#rate], however fast the system is.
+  boolean isPaced() {
+    return slots == 0 && !isSequential();
   }
 
   /// Returns whether the jobs are still in their queue afterward.
@@ -122,19 +142,39 @@ enum EverydayWorkload {
     return command.equals("sequential");
   }
 
-  /// Returns whether the client has the URLs of all nodes. Peers ignore it.
-  boolean hasAllUrls() {
-    return name().endsWith("_ALL_URLS");
-  }
-
-  /// Returns the worker's option `prefetch`, or 0 for its default. Peers ignore it.
-  int prefetch() {
-    return this == FOUR_SLOTS_PREFETCH || this == ONE_SLOT_PREFETCH ? 32 : 0;
-  }
-
   /// Returns the number of other jobs that arrive per second.
   int backgroundRate() {
-    return this == SEQUENTIAL_BESIDE_100 ? 100 : 0;
+    return name().contains("_BESIDE_100") ? 100 : 0;
+  }
+
+  /// Returns the time that is added to each sync.
+  Duration syncDelay() {
+    return Duration.ofMillis(name().endsWith("_SLOW_SYNC") ? 1 : 0);
+  }
+
+  /// Returns how long each handler sleeps.
+  int handlerMillis() {
+    return switch (this) {
+      case FOUR_SLOTS_5MS -> 5;
+      case FOUR_SLOTS_50MS -> 50;
+      default -> 0;
+    };
+  }
+
+  Language language() {
+    return switch (this) {
+      case ONE_SLOT_PYTHON, FOUR_SLOTS_PYTHON -> Language.PYTHON;
+      case ONE_SLOT_JAVA, FOUR_SLOTS_JAVA -> Language.JAVA;
+      default -> Language.TYPESCRIPT;
+    };
+  }
+
+  /// Returns the number of jobs in each pass of the warm-up. Workloads that mostly wait get few.
+  int warmupJobs() {
+    if (this == IDLE) {
+      return 0;
+    }
+    return this == STEPS || handlerMillis() > 0 || syncDelay().isPositive() ? 40 : 1000;
   }
 
   @Override

@@ -64,6 +64,13 @@ final class PeerProcess implements AutoCloseable {
     return new PeerProcess(command);
   }
 
+  /// Starts a module from this module's directory `python`.
+  static PeerProcess python(String module, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("python3", "-m", module));
+    command.addAll(List.of(arguments));
+    return new PeerProcess(command);
+  }
+
   /// Sends a command, and waits for its response.
   String ask(String name, int... numbers) throws IOException {
     Writer input = process.outputWriter(StandardCharsets.UTF_8).append(name);
