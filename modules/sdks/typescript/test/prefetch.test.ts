@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
+import type { GrantedLease } from '../src/api/schemas.js';
 import { JobFailure, type LeasedJob, ScheduledDb } from '../src/index.js';
+import { Prefetcher } from '../src/worker/prefetcher.js';
 import { StartForecast } from '../src/worker/start-forecast.js';
 import { type Exchange, type Fault, firstOnly, proxy, suiteNode } from './support/servers.js';
 import { block, until } from './support/until.js';
@@ -40,7 +42,27 @@ describe('the forecast of a worker that leases ahead', () => {
   });
 });
 
-describe('a worker with prefetch', () => {
+describe('the leases that a worker holds', () => {
+  const lease = { token: 'held' } as GrantedLease;
+
+  it('are released if their poll was first sent too long ago, even if the timer is late', () => {
+    const released: GrantedLease[] = [];
+    const prefetcher = new Prefetcher((each) => released.push(each));
+    prefetcher.hold([lease], performance.now() - 751, performance.now());
+    assert.deepEqual([prefetcher.next(), released], [undefined, [lease]]);
+  });
+
+  it('hold an outcome back for less than their round', async () => {
+    const released: GrantedLease[] = [];
+    const prefetcher = new Prefetcher((each) => released.push(each));
+    prefetcher.hold([lease], performance.now(), performance.now());
+    await prefetcher.onEnd({} as GrantedLease, performance.now(), true);
+    assert.deepEqual(released, []);
+    prefetcher.endRound();
+  });
+});
+
+describe('a worker that leases ahead', () => {
   const node = suiteNode();
 
   /** Starts one slot on a backlog. `whileHolding` runs in the first handler behind which leases wait. */
@@ -78,6 +100,47 @@ describe('a worker with prefetch', () => {
     }
   });
 
+  it('does so by default, and not with a prefetch of 0', async () => {
+    const largestPoll = async (queue: string, prefetch?: number) => {
+      await Promise.all(Array.from({ length: JOBS }, () => node().client.jobs.enqueue({ queue, handler: 'run' })));
+      const started: LeasedJob[] = [];
+      await using _ = node().client.work(queue, { run: (job) => void started.push(job) }, { concurrency: 1, prefetch });
+      await until('all jobs have started', () => started.length === JOBS, Boolean);
+      // The leases of one poll share a fence.
+      return Math.max(...[...Map.groupBy(started, (job) => job.fence).values()].map((jobs) => jobs.length));
+    };
+    assert.ok((await largestPoll('default')) > 1);
+    assert.equal(await largestPoll('off', 0), 1);
+  });
+
+  it('asks for nothing ahead in a poll that may wait long', async (t) => {
+    const { exchanges, finish } = await drain(t, () => {});
+    const polls = () => exchanges.filter(({ url }) => url.endsWith('/q/leases'));
+    const isLong = ({ body }: Exchange) => JSON.parse(body).wait === '4s';
+    const isIdle = (all: Exchange[]) => all.slice(all.findIndex(aheadOf)).some(isLong) && all.some(aheadOf);
+    await until('the worker is idle', polls, isIdle).finally(finish);
+    assert.deepEqual(polls().filter(isLong).filter(aheadOf), []);
+  });
+
+  it('releases the leases of a slow poll, and leases ahead again', async (t) => {
+    const delay = firstOnly({ delayMs: 760 }, (each) => aheadOf(each) > 0);
+    const work = await drain(t, () => {}, delay);
+    await work.finish();
+    assert.equal(await work.released(), work.state.held);
+    assert.ok(work.exchanges.filter(aheadOf).length > 1);
+  });
+
+  it('counts the time of a repeated poll from its first request', async (t) => {
+    const faults: Fault[] = [{ status: 403, detail: 'not yet' }, { delayMs: 600 }];
+    const work = await drain(
+      t,
+      () => {},
+      (each) => (aheadOf(each) > 0 ? faults.shift() : undefined),
+    );
+    await work.finish();
+    assert.equal(await work.released(), work.state.held);
+  });
+
   it('shares polls and reports, keeps its limits, and survives a lost response', async (t) => {
     const lose = firstOnly('lose', (each) => aheadOf(each) > 0);
     const { state, exchanges, batches, finish } = await drain(t, () => {}, lose);
@@ -86,7 +149,7 @@ describe('a worker with prefetch', () => {
     assert.ok(polls.every((each) => JSON.parse(each.body).max === 1 && aheadOf(each) <= PREFETCH));
     assert.deepEqual([polls.slice(0, 3).map(aheadOf), state.mostRunning], [[0, 0, 0], 1]);
     assert.ok(polls.length < JOBS, `${polls.length} polls`);
-    assert.ok(Math.max(...batches('complete')) > state.held, `batches of ${batches('complete')}`);
+    assert.ok(Math.max(...batches('complete')) > 1, `batches of ${batches('complete')}`);
   });
 
   it('releases the leases behind a slow handler in one request, without an attempt', async (t) => {
@@ -132,7 +195,7 @@ describe('a worker with prefetch', () => {
     const job = { delay: '1m', queue: 'q', handler: 'run' };
     await Promise.all(Array.from({ length: JOBS }, () => node().client.jobs.create(job)));
     let runs = 0;
-    await node().work('q', { run: () => ++runs }, { concurrency: 2, prefetch: 100 });
+    await node().work('q', { run: () => ++runs }, { concurrency: 2 });
     await node().advance('1h');
     assert.equal(runs, JOBS);
   });

@@ -4,6 +4,7 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { after, before, beforeEach, type TestContext } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Problem } from '../../src/api/schemas.js';
 import { WebhookCall } from '../../src/index.js';
 import { TestNode, type TestNodeOptions } from '../../src/testing.js';
@@ -58,8 +59,12 @@ export interface Exchange {
   operationId: string | undefined;
 }
 
-/** What a proxy does with a request instead of passing it on. `lose` passes it on and drops the response. */
-export type Fault = 'lose' | 'hang' | { send: string } | Omit<Problem, 'type' | 'title'> | undefined;
+/**
+ * What a proxy does with a request instead of passing it on. `lose` passes it on and drops the response, and `delayMs`
+ * passes it on late.
+ */
+export type Fault =
+  'lose' | 'hang' | { send: string } | { delayMs: number } | Omit<Problem, 'type' | 'title'> | undefined;
 
 /** Starts a proxy that records requests, injects faults, and checks every response against openapi.yaml. */
 export async function proxy(test: TestContext, target: string, fault: (exchange: Exchange) => Fault = () => undefined) {
@@ -75,7 +80,10 @@ export async function proxy(test: TestContext, target: string, fault: (exchange:
     if (typeof action === 'object' && 'status' in action) {
       response.writeHead(action.status).end(JSON.stringify({ type: 'about:blank', title: 'Injected', ...action }));
     } else if (action !== 'hang') {
-      const sent = typeof action === 'object' ? action.send : body;
+      if (typeof action === 'object' && 'delayMs' in action) {
+        await sleep(action.delayMs);
+      }
+      const sent = typeof action === 'object' && 'send' in action ? action.send : body;
       const length = { 'content-length': Buffer.byteLength(sent) };
       const upstream = http.request(target + url, { method, headers: { ...headers, ...length } }, async (answer) => {
         const text = (await buffer(answer).catch(() => '')).toString();
