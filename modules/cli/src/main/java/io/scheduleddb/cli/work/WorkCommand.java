@@ -111,6 +111,8 @@ public final class WorkCommand {
               .client(invocation.options("--failover"))
               .worker(queue)
               .concurrency((int) concurrency)
+              // Starting a process takes longer than the poll that leasing ahead would save.
+              .prefetch(0)
               .heartbeatInterval(HEARTBEAT_INTERVAL)
               .shutdownTimeout(timeout);
       String name = invocation.option("--name");

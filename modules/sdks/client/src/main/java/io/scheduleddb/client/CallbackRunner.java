@@ -98,7 +98,7 @@ public final class CallbackRunner implements AutoCloseable {
     }
     Duration stopTimeout = handler.stopTimeout().orElse(HandlerPool.DEFAULT_STOP_TIMEOUT);
     LeaseState state = new LeaseState(lease, heartbeatInterval, stopTimeout);
-    if (pool.start(lease, state, handler, () -> ended(id), () -> {}).isPresent()) {
+    if (pool.start(lease, state, handler, () -> false, () -> ended(id), () -> {}).isPresent()) {
       slots.release();
       return false;
     }

@@ -17,7 +17,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,10 @@ final class HandlerPool {
   private final Set<LeaseState> rateLimited = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong rateLimits = new AtomicLong();
+
+  /** Polls wait for the releases of held leases, because later jobs would overtake theirs. */
+  private final AtomicInteger unansweredReleases = new AtomicInteger();
+
   private final HeartbeatLoop heartbeats;
   private final ReportQueue reports;
 
@@ -113,6 +119,7 @@ final class HandlerPool {
   /**
    * Starts a handler, unless the pool is closed or an earlier handler is in its way.
    *
+   * @param isTooLate is asked on the handler's thread. If true, the lease is released instead
    * @param whenDone runs after the handler has ended, before its report is created
    * @param whenLeft runs once, when the handler has ended or is abandoned. It must not block
    * @return empty if the handler was started, or else the report with which a worker declines the
@@ -122,6 +129,7 @@ final class HandlerPool {
       JsonObject lease,
       LeaseState state,
       WorkHandler handler,
+      BooleanSupplier isTooLate,
       Runnable whenDone,
       Runnable whenLeft) {
     Optional<LeaseReport> overLimit = refusalOverLimit(lease);
@@ -138,7 +146,13 @@ final class HandlerPool {
     running.put(state, job);
     held.add(state);
     try {
-      threads.execute(() -> run(job, state, handler, whenDone));
+      threads.execute(() -> {
+        if (isTooLate.getAsBoolean()) {
+          releaseUnstarted(lease, job, state);
+        } else {
+          run(job, state, handler, whenDone);
+        }
+      });
       onLeave.put(state, whenLeft);
       return Optional.empty();
     } catch (RejectedExecutionException closed) {
@@ -152,6 +166,14 @@ final class HandlerPool {
   /** Returns the report that declines a lease if too many handlers of its job hang. */
   Optional<LeaseReport> refusalOverLimit(JsonObject lease) {
     return abandoned.refusal(lease, running.values());
+  }
+
+  private synchronized void releaseUnstarted(JsonObject lease, JobContext job, LeaseState state) {
+    held.remove(state);
+    running.remove(state);
+    executions.remove(job.executionId());
+    releaseHeld(List.of(lease));
+    updateCapacity(state, abandoned.remove(state, job.jobId()));
   }
 
   private void run(LeasedJob job, LeaseState state, WorkHandler handler, Runnable whenDone) {
@@ -273,12 +295,20 @@ final class HandlerPool {
     decline(lease, LeaseReport.release(lease.string("token").orElseThrow()));
   }
 
-  /** Releases leases in one request. The lock keeps them behind the report of a rate limit. */
-  synchronized void releaseAll(Collection<JsonObject> leases) {
-    reports.together(() -> leases.forEach(this::release));
+  /** Releases held leases in one request. The lock keeps them behind the report of a rate limit. */
+  synchronized void releaseHeld(Collection<JsonObject> leases) {
+    unansweredReleases.addAndGet(leases.size());
+    reports.together(() -> {
+      for (JsonObject lease : leases) {
+        reports.add(
+            LeaseReport.release(lease.string("token").orElseThrow()),
+            lease.string("execution_id").orElse(""),
+            unansweredReleases::decrementAndGet);
+      }
+    });
   }
 
-  /** Lets outcomes wait for others until this {@link System#nanoTime}, or until a flush. */
+  /** Lets outcomes wait briefly for others until this {@link System#nanoTime}, or until a flush. */
   void delayOutcomes(long deadline) {
     reports.delayUntil(deadline);
   }
@@ -308,7 +338,11 @@ final class HandlerPool {
 
   /** Returns whether no more work should be fetched until some reports have been answered. */
   boolean isBackedUp() {
-    return isReportingRateLimit() || reports.isFull();
+    return isReportingRateLimit() || unansweredReleases.get() > 0 || reports.isFull();
+  }
+
+  int unansweredReports() {
+    return reports.unanswered();
   }
 
   /** Returns how many handlers have reported a rate limit so far. */

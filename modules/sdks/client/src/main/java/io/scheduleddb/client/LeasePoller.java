@@ -31,6 +31,9 @@ final class LeasePoller {
    */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(1);
 
+  /** How long a poll that leases ahead waits. Any later, its leases would be too old to start. */
+  private static final Duration PREFETCH_WAIT = Duration.ofMillis(500);
+
   private static final long RETRY_PAUSE_MS = 1000;
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
@@ -53,6 +56,9 @@ final class LeasePoller {
   private record Poll(
       String requestId, LeaseStarter.Plan plan, Set<String> handlers, boolean prefersLeader) {
     Duration maxWait() {
+      if (plan.prefetch() > 0) {
+        return PREFETCH_WAIT;
+      }
       return prefersLeader ? LEADER_WAIT : WAIT;
     }
   }
@@ -92,10 +98,12 @@ final class LeasePoller {
         }
         LeaseStarter.Plan plan = starter.plan(free);
         boolean prefersLeader = isBusy && requests.knowsLeader();
+        long sentAt = System.nanoTime();
         List<JsonObject> leases =
             poll(new Poll(UUID.randomUUID().toString(), plan, names, prefersLeader));
-        isBusy = !leases.isEmpty();
-        starter.start(plan, leases);
+        // A poll that leases ahead waits too briefly to show that the queue is idle.
+        isBusy = !leases.isEmpty() || plan.prefetch() > 0;
+        starter.start(plan, sentAt, leases);
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();

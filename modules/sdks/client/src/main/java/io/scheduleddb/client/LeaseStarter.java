@@ -5,18 +5,32 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
  * Starts or declines the leases of one polling thread, on that thread.
  *
  * <p>Leases beyond the poll's {@code max} are held: the thread starts them as slots become free,
- * and releases those that are left after {@link StartForecast#MAX_HOLD_NANOS}. That is far shorter
- * than any timeout, so they need no heartbeats. Meanwhile, outcomes wait for the next poll, so that
- * they share a request.
+ * and releases those that are left after {@link StartForecast#MAX_HOLD_NANOS}. They get no
+ * heartbeats, which would tell the server that they have started. Meanwhile, outcomes wait briefly,
+ * so that they share requests.
  */
 final class LeaseStarter {
   private static final int MAX_LEASES = 100;
+
+  /**
+   * How long after its poll was first sent a held lease may start. The server answers a pause or a
+   * cancellation at the latest a second after it has granted such a lease, and none may start after
+   * that answer.
+   */
+  private static final long MAX_POLL_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
+  /**
+   * Leasing ahead stops short of more unanswered reports, because a crash repeats their jobs. Those
+   * of the previous poll normally are still unanswered.
+   */
+  private static final int MAX_UNANSWERED_REPORTS = 2 * MAX_LEASES;
 
   private final WorkerSettings settings;
   private final PollSlots slots;
@@ -24,6 +38,9 @@ final class LeaseStarter {
   private final BooleanSupplier isClosed;
   private final StartForecast forecast = new StartForecast();
   private boolean areOutcomesDelayed;
+
+  /** Whether the last poll has filled its slots. Only then does the next one lease ahead. */
+  private boolean hasBacklog;
 
   /**
    * How many leases the next poll asks for beyond its slots, to get past the backlog of a hanging
@@ -56,22 +73,34 @@ final class LeaseStarter {
     int max = Math.min(MAX_LEASES, freeSlots + lookahead);
     PrefetchLimit limit = settings.prefetch();
     int prefetch =
-        limit.isEnabled() && slots.mayPrefetch()
-            ? limit.take((int) Math.min(MAX_LEASES, forecast.jobs()) - max)
-            : 0;
+        limit.isEnabled() && hasBacklog && slots.mayPrefetch() ? limit.take(wantedBeyond(max)) : 0;
     return new Plan(freeSlots, max, prefetch, pool.rateLimits());
   }
 
-  /** Returns when each lease of the planned poll has been started or declined. */
-  void start(Plan plan, List<JsonObject> leases) throws InterruptedException {
+  private int wantedBeyond(int max) {
+    return Math.min(
+        (int) Math.min(MAX_LEASES, forecast.jobs()) - max,
+        MAX_UNANSWERED_REPORTS - pool.unansweredReports());
+  }
+
+  /**
+   * Returns when each lease of the planned poll has been started or declined.
+   *
+   * @param sentAt the {@link System#nanoTime} before the poll's first request
+   */
+  void start(Plan plan, long sentAt, List<JsonObject> leases) throws InterruptedException {
     long receivedAt = System.nanoTime();
+    hasBacklog = leases.size() >= plan.max;
     if (leases.size() <= plan.max) {
       settings.prefetch().give(plan.prefetch);
       startNow(plan, leases, receivedAt);
       return;
     }
     Deque<JsonObject> held = new ArrayDeque<>(leases.subList(plan.max, leases.size()));
-    long deadline = receivedAt + StartForecast.MAX_HOLD_NANOS;
+    long deadline =
+        receivedAt
+            + Math.min(StartForecast.MAX_HOLD_NANOS, sentAt + MAX_POLL_AGE_NANOS - receivedAt);
+    BooleanSupplier isTooLate = () -> System.nanoTime() - deadline > 0;
     areOutcomesDelayed = true;
     pool.delayOutcomes(deadline);
     slots.beginHeldLeases();
@@ -79,15 +108,15 @@ final class LeaseStarter {
       startNow(plan, leases.subList(0, plan.max), receivedAt);
       while (!held.isEmpty() && slots.takeForHeldLease(deadline - System.nanoTime())) {
         // The wait ends late if the process was suspended.
-        if (System.nanoTime() - deadline > 0 || pool.rateLimits() != plan.rateLimits) {
+        if (isTooLate.getAsBoolean() || pool.rateLimits() != plan.rateLimits) {
           slots.give(1);
           break;
         }
-        startHandler(held.remove(), receivedAt, /* isUrgent= */ false);
+        startHandler(held.remove(), receivedAt, isTooLate, /* isUrgent= */ false);
       }
     } finally {
       forecast.released(held.size());
-      pool.releaseAll(held);
+      pool.releaseHeld(held);
       settings.prefetch().give(plan.prefetch);
       slots.endHeldLeases();
     }
@@ -107,7 +136,7 @@ final class LeaseStarter {
         pool.release(lease);
       } else {
         free--;
-        startHandler(lease, receivedAt, isUrgent(lease));
+        startHandler(lease, receivedAt, () -> false, isUrgent(lease));
       }
     }
     slots.give(free);
@@ -118,7 +147,8 @@ final class LeaseStarter {
     return lease.bool("last_attempt").orElse(false) || lease.value("concurrency_key") != null;
   }
 
-  private void startHandler(JsonObject lease, long receivedAt, boolean isUrgent) {
+  private void startHandler(
+      JsonObject lease, long receivedAt, BooleanSupplier isTooLate, boolean isUrgent) {
     WorkHandler handler = settings.currentHandlers().get(lease.string("handler").orElse(""));
     if (isClosed.getAsBoolean() || handler == null || pool.isReportingRateLimit()) {
       pool.release(lease);
@@ -127,7 +157,7 @@ final class LeaseStarter {
     }
     Duration stopTimeout = handler.stopTimeout().orElse(settings.stopTimeout());
     LeaseState state = new LeaseState(lease, settings.heartbeatInterval(lease), stopTimeout);
-    pool.start(lease, state, handler, () -> {}, () -> handlerLeft(receivedAt, isUrgent))
+    pool.start(lease, state, handler, isTooLate, () -> {}, () -> handlerLeft(receivedAt, isUrgent))
         .ifPresent(refusal -> {
           pool.decline(lease, refusal);
           slots.give(1);

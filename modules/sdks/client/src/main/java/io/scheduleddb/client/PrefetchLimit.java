@@ -2,7 +2,7 @@ package io.scheduleddb.client;
 
 /** Counts the leases beyond its slots that a worker's polls can still ask for. Thread-safe. */
 final class PrefetchLimit {
-  private static final int MAX_LEASES = 100;
+  static final int MAX_LEASES = 100;
 
   private final int total;
   private int taken;

@@ -26,6 +26,12 @@ final class ReportQueue {
    */
   private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
+  /**
+   * How long a report waits for others while leases are held. A crash repeats the jobs that have
+   * finished in this time.
+   */
+  private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final ReportSender sender;
   private final BooleanSupplier expectsMore;
   private final Duration timeLimit;
@@ -65,7 +71,8 @@ final class ReportQueue {
 
   synchronized void add(LeaseReport report, Object execution, Runnable whenAnswered) {
     if (waiting.isEmpty()) {
-      sendAt = delayedUntil;
+      long now = System.nanoTime();
+      sendAt = now + Math.min(MAX_DELAY_NANOS, delayedUntil - now);
     }
     waiting.add(new Entry(report, execution, whenAnswered));
     unanswered++;
@@ -94,6 +101,10 @@ final class ReportQueue {
 
   private boolean isDelayed() {
     return sendAt - System.nanoTime() > 0;
+  }
+
+  synchronized int unanswered() {
+    return unanswered;
   }
 
   synchronized boolean isFull() {

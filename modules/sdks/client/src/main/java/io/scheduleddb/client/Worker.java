@@ -171,7 +171,7 @@ public final class Worker implements AutoCloseable {
     private int reservedSlots;
     private String name = defaultName();
     private int concurrency = 10;
-    private int prefetch;
+    private int prefetch = PrefetchLimit.MAX_LEASES;
     private Duration heartbeatInterval = Duration.ofSeconds(5);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
     private Duration stopTimeout = HandlerPool.DEFAULT_STOP_TIMEOUT;
@@ -276,8 +276,7 @@ public final class Worker implements AutoCloseable {
 
     /**
      * Sets the most leases to hold beyond the slots, which speeds up a backlog of quick jobs. The
-     * default is 0, because a job that is already leased can start up to about 100 ms after it was
-     * paused or cancelled.
+     * default is 100. With 0, the worker leases jobs only for its free slots.
      *
      * @throws IllegalArgumentException unless the number is from 0 to 100
      */

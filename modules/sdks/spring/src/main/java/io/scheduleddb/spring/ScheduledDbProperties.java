@@ -26,7 +26,7 @@ record ScheduledDbProperties(
   record WorkerProperties(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("10") int concurrency,
-      @DefaultValue("0") int prefetch,
+      @DefaultValue("100") int prefetch,
       @DefaultValue("5s") Duration heartbeatInterval,
       @DefaultValue("20s") Duration shutdownTimeout,
       @DefaultValue("5s") Duration stopTimeout,

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `RECORD_API`. Nothing rewrites the file of an earlier release.
 class ReleasedApiTest {
   private static final Path RELEASED = Path.of("src/test/released");
+
+  /// The defaults that the changelog lists as changed, each with the fact that replaces it.
+  private static final Map<String, String> CHANGED_DEFAULTS =
+      Map.of(
+          "property scheduled-db.worker.prefetch java.lang.Integer defaults to 0",
+          "property scheduled-db.worker.prefetch java.lang.Integer defaults to 100");
 
   @BeforeAll
   static void recordIfRequested() throws Exception {
@@ -40,6 +47,7 @@ class ReleasedApiTest {
   void nothingReleasedIsRemovedOrChanged(Path release) throws Exception {
     List<String> missing = new ArrayList<>(Files.readAllLines(release));
     assertTrue(missing.size() > 400, "recorded facts: " + missing.size());
+    missing.replaceAll(fact -> CHANGED_DEFAULTS.getOrDefault(fact, fact));
     missing.removeAll(LibraryApi.facts());
     assertTrue(
         missing.isEmpty(),

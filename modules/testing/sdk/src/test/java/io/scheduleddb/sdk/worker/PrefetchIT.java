@@ -93,6 +93,20 @@ class PrefetchIT {
   }
 
   @Test
+  void aWorkerLeasesAheadUnlessThatIsTurnedOff() {
+    createBacklog("default");
+    createBacklog("off");
+    NODE.startWorker(
+        NODE.client().worker("default").concurrency(1).handle("default", started::add));
+    NODE.startWorker(
+        NODE.client().worker("off").concurrency(1).prefetch(0).handle("off", started::add));
+    NODE.advance(Duration.ofHours(1));
+    assertFirstAttempts(2 * JOBS);
+    assertTrue(largestPoll("default") > 1);
+    assertEquals(1, largestPoll("off"));
+  }
+
+  @Test
   void queuesTakeTurnsAtLeasingAheadAndTheClockWaitsForThem() {
     createBacklog("q");
     createBacklog("other");
