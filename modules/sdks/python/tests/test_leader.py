@@ -127,7 +127,7 @@ def test_a_worker_polls_the_leader_only_while_it_gets_jobs(fake):
     async def poll_three_times():
         responses = asyncio.Queue()
         manifest = SimpleNamespace(version="1", handlers=["h"])
-        poller = Poller(fake.transport, manifest, ["q"], lambda leases, _: responses.put_nowait(leases))
+        poller = Poller(fake.transport, manifest, ["q"], lambda leases, *_: responses.put_nowait(leases))
         for _ in range(3):
             poller.fill(1, 0)
             await responses.get()

@@ -1,5 +1,6 @@
 import asyncio
 import json
+import signal
 import threading
 import time
 
@@ -22,7 +23,10 @@ class Backlog:
         self.app = app
         self.attempts = []
         self.asked = []
+        self.waits = []
         self.ahead = []
+        self.on_release = lambda: None
+        self.on_poll = lambda: None
         self.reports = []
         self.held = 0
         self.released = threading.Event()
@@ -31,9 +35,12 @@ class Backlog:
         if path == "/leases/batch":
             self.reports.append([each["action"] for each in json.loads(body)["reports"]])
             if "release" in self.reports[-1]:
+                self.on_release()
                 self.released.set()
         elif path.startswith("/queues") and path.endswith("/leases"):
             self.asked.append(int(headers.get("Scheduled-Db-Prefetch", 0)))
+            self.waits.append(body["wait"])
+            self.on_poll()
             self.ahead.append([each["job_id"] for each in response["leases"][body["max"] :]])
 
     def batches(self, action):
@@ -86,15 +93,73 @@ def test_the_forecast_needs_quick_handlers_and_waits_for_released_jobs():
     assert [after(29), after(1), after(1, 0.5), after(19), after(1)] == [0, 7, 0, 0, 6]
 
 
-def test_an_old_lease_is_released_even_if_its_timer_is_late():
-    released = []
+@pytest.mark.parametrize(("poll_age", "response_age"), [(0.2, 0.2), (0.76, 0)])
+def test_an_old_lease_is_released_even_if_its_timer_is_late(poll_age, response_age):
+    lease, released = {"token": "old"}, []
 
     async def take():
         held = HeldLeases(StartForecast(), released.append)
-        held.add([{"token": "old"}], time.monotonic() - 0.2)
+        held.add([lease], time.monotonic() - poll_age, time.monotonic() - response_age)
         return held.take()
 
-    assert (asyncio.run(take()), released) == (None, [{"token": "old"}])
+    assert (asyncio.run(take()), released) == (None, [lease])
+
+
+@pytest.mark.parametrize(("options", "leases_ahead"), [({}, True), ({"prefetch": 0}, False)])
+def test_a_worker_leases_ahead_unless_that_is_turned_off(app, backlog, options, leases_ahead):
+    backlog.worker()
+    with app.worker(concurrency=1, **options):
+        until(lambda: len(backlog.attempts) == JOBS)
+    assert any(backlog.ahead) == leases_ahead
+
+
+def test_only_a_poll_that_waits_briefly_leases_ahead(backlog):
+    with backlog.worker():
+        until(lambda: len(backlog.attempts) == JOBS and backlog.waits[-1] == "4s")
+    # A shutdown repeats the open poll without a wait.
+    assert {wait for wait, asked in zip(backlog.waits, backlog.asked, strict=True) if asked} - {"0s"} == {"0.5s"}
+
+
+def test_the_leases_of_a_slow_poll_are_released_before_the_next_poll(backlog):
+    polls_during_release = []
+
+    def delay_response():
+        if backlog.asked[-1] and not any(backlog.ahead):
+            time.sleep(0.76)
+
+    def delay_release():
+        polls = len(backlog.asked)
+        time.sleep(0.1)
+        polls_during_release.append(len(backlog.asked) - polls)
+
+    backlog.on_poll, backlog.on_release = delay_response, delay_release
+    with backlog.worker():
+        until(lambda: len(backlog.attempts) == JOBS)
+    assert (backlog.batches("release")[0], polls_during_release[0]) == (backlog.held, 0)
+    assert backlog.attempts == [1] * JOBS
+    assert len(list(filter(None, backlog.ahead))) > 1
+
+
+def test_a_held_lease_does_not_start_after_the_event_loop_was_blocked(app, backlog):
+    started = []
+
+    @app.task
+    async def run():
+        started.append((current_job().id, current_job().fence))
+        if not backlog.held and any(backlog.ahead):
+            backlog.held = len(started)
+            # This runs after the handler has ended, while the dispatcher's thread hands over the next lease.
+            asyncio.get_running_loop().call_soon(time.sleep, 0.11)
+
+    async def work():
+        async with app.worker(concurrency=1):
+            await asyncio.to_thread(until, lambda: len(started) == JOBS)
+
+    jobs = app.enqueue_many(run.job() for _ in range(JOBS))
+    asyncio.run(work())
+    fences = [fence for _, fence in started]
+    assert fences.count(fences[backlog.held - 1]) == 1
+    assert sorted(job_id for job_id, _ in started) == sorted(job.id for job in jobs)
 
 
 def test_queues_share_requests_and_the_clock_waits_for_held_leases(backlog, scheduled_db):
@@ -103,7 +168,7 @@ def test_queues_share_requests_and_the_clock_waits_for_held_leases(backlog, sche
         assert backlog.attempts == [1] * JOBS
     assert backlog.asked[:3] == [0, 0, 0]
     assert 0 < max(backlog.asked) <= PREFETCH
-    assert max(backlog.batches("complete")) > backlog.held > 0
+    assert max(backlog.batches("complete")) > 1
 
 
 def test_leases_behind_a_slow_handler_are_released_together_without_an_attempt(backlog):
@@ -136,9 +201,21 @@ def test_a_shutdown_releases_the_held_leases(app, backlog):
 
 def test_a_supervisor_leases_ahead_while_it_replaces_processes(app, scheduled_db, start_worker, tmp_path):
     unruly.app.enqueue_many(unruly.note_attempt.job() for _ in range(JOBS))
-    start_worker(scheduled_db.url, "unruly:app --processes 1 --preload --prefetch 100 --max-jobs-per-process 50")
+    start_worker(scheduled_db.url, "unruly:app --processes 1 --preload --max-jobs-per-process 50")
     file = tmp_path / "attempts"
     until(lambda: file.exists() and len(file.read_text().splitlines()) == JOBS)
     attempts, fences = zip(*map(str.split, file.read_text().splitlines()), strict=True)
     assert set(attempts) == {"1"}
     assert len(set(fences)) < JOBS  # The leases of one poll share a fence.
+
+
+def test_a_frozen_supervisor_starts_none_of_its_held_leases(app, scheduled_db, start_worker, tmp_path):
+    unruly.app.enqueue_many(unruly.freeze_supervisor.job() for _ in range(JOBS))
+    worker = start_worker(scheduled_db.url, "unruly:app --processes 1")
+    until((tmp_path / "frozen").exists)
+    time.sleep(0.11)
+    worker.send_signal(signal.SIGCONT)
+    file = tmp_path / "attempts"
+    until(lambda: len(file.read_text().splitlines()) == JOBS)
+    attempts, fences = zip(*map(str.split, file.read_text().splitlines()), strict=True)
+    assert (set(attempts), fences.count((tmp_path / "frozen").read_text())) == ({"1"}, 2)

@@ -209,7 +209,7 @@ class App:
         *,
         queues: Sequence[str] = (),
         concurrency: int = 10,
-        prefetch: int = 0,
+        prefetch: int = 100,
         shutdown_timeout: Duration = 20,
         stop_timeout: Duration = 5,
     ) -> Worker:
@@ -218,8 +218,8 @@ class App:
         Args:
             queues: Default: the queues of all tasks.
             concurrency: The number of handlers that run at once.
-            prefetch: The most leases to hold beyond the slots, up to 100, which speeds up a backlog of quick jobs. It
-                is off by default, because a job that is already leased can start just after a pause or a cancellation.
+            prefetch: The most leases to hold beyond the slots, up to 100, which speeds up a backlog of quick jobs.
+                With 0, the worker leases jobs only for its free slots.
             shutdown_timeout: How long the end of the block waits before it stops the running handlers.
             stop_timeout: How long a stopped handler may continue before it is abandoned.
         """

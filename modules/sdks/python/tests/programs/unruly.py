@@ -160,3 +160,13 @@ def crash_in_saga() -> list[str]:
 def note_attempt() -> None:
     with open("attempts", "a") as file:
         print(current_job().attempt, current_job().fence, file=file)
+
+
+@app.task
+def freeze_supervisor() -> None:
+    """Stop the supervisor in the first job that was leased ahead. The leases of one poll share a fence."""
+    note_attempt.function()
+    if kept[-1] == (fence := f"fence {current_job().fence}") and not Path("frozen").exists():
+        os.kill(os.getppid(), signal.SIGSTOP)
+        publish("frozen", str(current_job().fence))
+    kept.append(fence)

@@ -22,11 +22,11 @@ def _seconds(duration: str) -> float:
 class Attempt:
     """Times are from `monotonic`, and are infinite while they don't apply."""
 
-    def __init__(self, lease: Json, received_at: float, *, was_held: bool = False) -> None:
+    def __init__(self, lease: Json, received_at: float) -> None:
         self.lease = lease
         self.received_at = received_at
         # A job with a concurrency key holds up the next one until it is reported. A held lease has no such limit.
-        self.holds_key = "concurrency_key" in lease and not was_held
+        self.holds_key = "concurrency_key" in lease and "start_by" not in lease
         self.token: str = lease["token"]
         self.job_id: str = lease["job_id"]
         self.execution_id: str = lease["execution_id"]

@@ -74,9 +74,9 @@ def add_arguments(parser: argparse.ArgumentParser, default_app: str | None = Non
     add(
         "--prefetch",
         type=_count(MAX_PREFETCH, minimum=0),
-        default=0,
+        default=MAX_PREFETCH,
         metavar="N",
-        help="leases to hold beyond the slots (default: 0, because they can start just after a pause or cancellation)",
+        help=f"the most leases to hold beyond the slots, for all processes together (default: {MAX_PREFETCH})",
     )
     add("--max-jobs-per-process", type=_count(10**9), metavar="N", help="replace a process after this many jobs")
     add("--max-memory", type=_size, metavar="SIZE", help="replace a process that is larger after a job")

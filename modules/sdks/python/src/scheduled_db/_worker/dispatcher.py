@@ -30,6 +30,8 @@ _TRANSIT_SECONDS = 0.25
 _GATHER_SECONDS = 0.005
 # While there is a backlog, completions wait this long for others.
 _LINGER_SECONDS = 0.02
+# While leases are held, any outcome waits this long for others. A crash repeats the jobs that finish in this time.
+_HOLDING_LINGER_SECONDS = 0.01
 _MAX_UNCONFIRMED_REPORTS = 200
 
 # The handlers of all workers of this process, by cluster and execution.
@@ -72,7 +74,9 @@ class Dispatcher:
         self._loop = asyncio.get_running_loop()
         self._reporter = Reporter(transport, runner.log)
         self._forecast = StartForecast()
-        self._held = HeldLeases(self._forecast, lambda lease: self._decline(lease, {"action": "release"}))
+        self._held = HeldLeases(self._forecast, self._release_held)
+        # A poll waits for the releases of held leases, because later jobs would otherwise overtake theirs.
+        self._unconfirmed_releases = 0
         # Whether outcomes are waiting for the held leases to run out.
         self._has_delayed_outcomes = False
         self._schedules = Schedules(transport, manifest, self.queues)
@@ -108,16 +112,17 @@ class Dispatcher:
         self._start_held()
         if self._held or (slots := self._free_slots()) <= 0:
             return
-        if self._reporter.unconfirmed < _MAX_UNCONFIRMED_REPORTS:
+        room = _MAX_UNCONFIRMED_REPORTS - self._reporter.unconfirmed
+        if room > 0 and not self._unconfirmed_releases:
             limit = self._runner.max_prefetch()
-            self.poller.fill(slots + self._lookahead, limit and max(0, min(limit, self._forecast.jobs - slots)))
+            self.poller.fill(slots + self._lookahead, limit and max(0, min(limit, room, self._forecast.jobs - slots)))
         if self._has_delayed_outcomes:
             self._has_delayed_outcomes = False
             self._reporter.flush()
 
     def _start_held(self) -> None:
         while self._held and self._free_slots() > self.poller.reserved_slots and (held := self._held.take()):
-            self._admit(Attempt(*held, was_held=True))
+            self._admit(Attempt(*held))
 
     def _fill_soon(self) -> None:
         self._start_held()
@@ -130,12 +135,12 @@ class Dispatcher:
         elif not self._gathering:
             self._gathering = self._loop.call_later(delay, self.fill)
 
-    def _on_leases(self, leases: list[Json], ahead: list[Json]) -> None:
+    def _on_leases(self, leases: list[Json], ahead: list[Json], sent_at: float) -> None:
         self._lookahead, now = 0, monotonic()
         for lease in leases:
             self._admit(Attempt(lease, now))
         if ahead:
-            self._held.add(ahead, now)
+            self._held.add(ahead, sent_at, now)
             if self._is_stopping or self._rate_limits:
                 self._held.release_all()
         self._fill_soon()
@@ -151,6 +156,11 @@ class Dispatcher:
 
     def _decline(self, lease: Json, report: Json) -> None:
         self._reporter.deliver(report | {"token": lease["token"]}, lease["execution_id"], self._on_confirmed)
+
+    def _release_held(self, lease: Json) -> None:
+        self._unconfirmed_releases += 1
+        report = {"action": "release", "token": lease["token"]}
+        self._reporter.deliver(report, lease["execution_id"], self._on_release_confirmed)
 
     def _refusal(self, attempt: Attempt) -> Json | None:
         if self.abandoned:
@@ -190,7 +200,9 @@ class Dispatcher:
         self._forecast.on_end(attempt.received_at, monotonic())
         for other in self.abandoned:
             other.is_job_hanging &= other.job_id != attempt.job_id or attempt.is_abandoned
-        if report["action"] == "fail" and attempt.stop_reason == "timeout":
+        if report["action"] == "release":
+            self._release_held(attempt.lease)
+        elif report["action"] == "fail" and attempt.stop_reason == "timeout":
             self._held_reports += 1
             self._loop.call_later(
                 _EXPIRY_WAIT_SECONDS, self._reporter.deliver, report, attempt.execution_id, self._on_held_confirmed
@@ -210,7 +222,7 @@ class Dispatcher:
             return 0
         if self._held:
             # A crash in a held job would fail an unreported last attempt.
-            return 0 if attempt.lease.get("last_attempt") else self._held.seconds_left
+            return 0 if attempt.lease.get("last_attempt") else _HOLDING_LINGER_SECONDS
         return _LINGER_SECONDS if self.poller.has_backlog and report["action"] == "complete" else 0
 
     def forget(self, attempt: Attempt) -> None:
@@ -221,6 +233,10 @@ class Dispatcher:
     def _on_confirmed(self) -> None:
         if self._reporter.unconfirmed == _MAX_UNCONFIRMED_REPORTS - 1:
             self.fill()
+
+    def _on_release_confirmed(self) -> None:
+        self._unconfirmed_releases -= 1
+        self.fill()
 
     def _on_held_confirmed(self) -> None:
         self._held_reports -= 1

@@ -141,7 +141,7 @@ class Worker:
         concurrency: int,
         shutdown_timeout: float,
         stop_timeout: float,
-        prefetch: int = 0,
+        prefetch: int,
     ) -> None:
         if not isinstance(concurrency, int) or not 1 <= concurrency <= MAX_CONCURRENCY:
             raise ValueError(f"concurrency is {concurrency!r}; expected an integer from 1 to {MAX_CONCURRENCY}")

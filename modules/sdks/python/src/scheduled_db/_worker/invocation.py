@@ -35,6 +35,7 @@ from .._wire import Json, delay_text, dumps, present, printable, without_header_
 from .arguments import ArgumentReader, Arguments
 from .bridge import Bridge, RunAsync
 from .incidents import Incident
+from .prefetch import is_too_late
 
 _MAX_RESULT_BYTES = 65536
 _MAX_TRACE_CHARACTERS = 8000
@@ -58,7 +59,15 @@ class Invocation:
         self._result: Any = None
         self._is_result_dropped = False
 
+    def _release_if_late(self) -> bool:
+        """Release a held lease whose thread, event loop or process has become ready too late."""
+        if is_late := is_too_late(self.lease.granted):
+            self.lease.host.notify("end", self.lease.token, {"action": "release"})
+        return is_late
+
     def run(self, run_async: RunAsync) -> None:
+        if self._release_if_late():
+            return
         running_job.set(self._job)
         handler_sends.set(self.lease.sends)
         try:
@@ -76,6 +85,8 @@ class Invocation:
             self._end(None)
 
     async def arun(self) -> None:
+        if self._release_if_late():
+            return
         running_job.set(self._job)
         handler_sends.set(self.lease.sends)
         raised = None

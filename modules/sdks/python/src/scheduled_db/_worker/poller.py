@@ -13,6 +13,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
+from .._clock import monotonic
 from .._errors import ScheduledDbError
 from .._logs import info, warn
 from .._threads import WORK, post
@@ -26,8 +27,10 @@ _MAX_PER_POLL = 100
 _WAIT_SECONDS = 4
 # How long a poll waits at the leader. An idle worker returns to its own node, so a frozen leader doesn't hold it.
 _LEADER_WAIT_SECONDS = 1
-# Receives the leases that must start at once, and those that may wait.
-_Listener = Callable[[list[Json], list[Json]], None]
+# How long a poll that leases ahead waits. Any later, its leases would be too old to start.
+_PREFETCH_WAIT_SECONDS = 0.5
+# Receives the leases that must start at once, those that may wait, and when their poll was first sent.
+_Listener = Callable[[list[Json], list[Json], float], None]
 
 
 @dataclass(eq=False)
@@ -38,12 +41,13 @@ class _Source:
     handlers: list[str]
     # A failed poll stays open, so that its repeat returns the leases of a lost response.
     open_poll: Json | None = None
+    sent_at: float = 0
     reserved: int = 0
     # The leases that the open poll accepts beyond its `max`.
     prefetch: int = 0
     # Whether the open poll and its repeats go to the leader.
     prefers_leader: bool = False
-    # Whether the last poll has returned a lease.
+    # Whether the last poll has returned a lease, or has waited only briefly for one.
     is_busy: bool = False
     has_backlog: bool = True
     has_answered: bool = False
@@ -97,13 +101,11 @@ class Poller:
         return sum(source.reserved for source in self._sources)
 
     def fill(self, slots: int, prefetch: int) -> None:
-        """Open the polls for a positive number of free slots. All open polls share `prefetch`."""
+        """Open the polls for a positive number of free slots. Those of sources with a backlog share `prefetch`."""
         slots -= self.reserved_slots
         prefetch = prefetch and max(0, prefetch - sum(source.prefetch for source in self._sources))
         for source in [each for each in self._sources if not each.open_poll]:
             if not source.has_backlog:
-                # An idle source would keep `prefetch` from the others.
-                source.prefetch = prefetch if len(self._sources) == 1 else 0
                 self._open(source, slots if len(self._sources) == 1 else 1, _WAIT_SECONDS)
             elif slots > 0:
                 source.reserved, source.prefetch, slots = slots, prefetch, 0
@@ -112,7 +114,7 @@ class Poller:
                 may_wait = len(self._sources) == 1 and source.has_answered
                 self._open(source, source.reserved, _WAIT_SECONDS if may_wait else 0)
 
-    def _open(self, source: _Source, count: int, wait: int) -> None:
+    def _open(self, source: _Source, count: int, wait: float) -> None:
         source.open_poll = {
             "worker": source.worker,
             "handlers": source.handlers,
@@ -120,14 +122,17 @@ class Poller:
             "request_id": os.urandom(12).hex(),
             "resumable": True,
         }
+        source.sent_at = monotonic()
         source.prefers_leader = source.is_busy and self._transport.knows_leader
+        if source.prefetch:
+            wait = min(wait, _PREFETCH_WAIT_SECONDS)
         self._send(source, min(wait, _LEADER_WAIT_SECONDS) if source.prefers_leader else wait)
 
-    def _send(self, source: _Source, wait: int) -> None:
+    def _send(self, source: _Source, wait: float) -> None:
         if source.open_poll:
             WORK.start(functools.partial(self._exchange, source, source.open_poll, wait))
 
-    def _exchange(self, source: _Source, poll: Json, wait: int) -> None:
+    def _exchange(self, source: _Source, poll: Json, wait: float) -> None:
         try:
             leases = self._request(source, poll, wait)
         except Exception as error:
@@ -135,7 +140,7 @@ class Poller:
         else:
             post(self._loop, self._on_response, source, leases, poll["max"])
 
-    def _request(self, source: _Source, poll: Json, wait: int, timeout: float | None = None) -> list[Json]:
+    def _request(self, source: _Source, poll: Json, wait: float, timeout: float | None = None) -> list[Json]:
         body = poll | {"wait": f"{wait}s"}
         headers = {"Scheduled-Db-Prefetch": str(source.prefetch)} if source.prefetch else None
         response = self._transport.send(
@@ -147,12 +152,12 @@ class Poller:
         is_full = len(leases) >= slots
         if source.failures:
             info(f"Polling the queue {source.queue} works again")
+        source.has_answered, source.has_backlog, source.is_busy = True, is_full, bool(leases or source.prefetch)
         source.open_poll, source.reserved, source.prefetch, source.failures = None, 0, 0, 0
-        source.has_answered, source.has_backlog, source.is_busy = True, is_full, bool(leases)
         self.has_backlog = is_full and len(leases) > 1
         for lease in leases:
             lease["queue"] = source.queue
-        self._on_leases(leases[:slots], leases[slots:])
+        self._on_leases(leases[:slots], leases[slots:], source.sent_at)
 
     def _on_failure(self, source: _Source, error: Exception) -> None:
         source.reserved, source.has_backlog = 0, False
@@ -162,7 +167,7 @@ class Poller:
             warn(f"Polling the queue {source.queue} failed: {error}")
             self._loop.call_later(min(5, 0.25 * 2 ** min(source.failures, 5)), self._send, source, 0)
             source.failures += 1
-        self._on_leases([], [])
+        self._on_leases([], [], source.sent_at)
 
     async def stop(self) -> None:
         """End the open polls by repeating them. Dropping one could lose a job that is being leased to it."""
@@ -173,7 +178,7 @@ class Poller:
         # A repeat can overtake the poll that it should end.
         while source.open_poll:
             leases = await WORK.run(self._try, source, source.open_poll)
-            self._on_leases(leases or [], [])
+            self._on_leases(leases or [], [], source.sent_at)
             if leases is None or source.failures:
                 source.open_poll = None
             elif source.open_poll:

@@ -9,8 +9,11 @@ from .._clock import monotonic
 from .._wire import Json
 
 MAX_PREFETCH = 100
-# How long a lease may wait for a slot. That is far shorter than any timeout, so it needs no heartbeat.
+# How long a lease may wait for a slot. It gets no heartbeat, which would tell the server that it has started.
 _MAX_HOLD_SECONDS = 0.1
+# How long after its poll was first sent a held lease may start. The server answers a pause or a cancellation at the
+# latest a second after it has granted such a lease, and none may start after that answer.
+_MAX_POLL_AGE_SECONDS = 0.75
 # The work to lease with one poll. The margin keeps ordinary variation from causing releases.
 _PLANNED_SECONDS = 0.075
 _MAX_SAMPLES = 100
@@ -46,8 +49,13 @@ class StartForecast:
         self._cooldown += count
 
 
+def is_too_late(lease: Json) -> bool:
+    """Return whether a lease was held and may no longer start. All processes of a host share the clock."""
+    return bool(monotonic() > lease.get("start_by", math.inf))
+
+
 class HeldLeases:
-    """Keeps leases in their order of arrival. When the oldest has waited too long, all are released."""
+    """Keeps leases in their order of arrival. When one has waited too long, all are released."""
 
     def __init__(self, forecast: StartForecast, release: Callable[[Json], None]) -> None:
         self._forecast = forecast
@@ -57,23 +65,22 @@ class HeldLeases:
     def __len__(self) -> int:
         return len(self._leases)
 
-    @property
-    def seconds_left(self) -> float:
-        """The time until the leases are released, or 0 if there are none."""
-        return max(0, self._leases[0][1] + _MAX_HOLD_SECONDS - monotonic()) if self._leases else 0
+    def add(self, leases: list[Json], sent_at: float, received_at: float) -> None:
+        """Hold the leases of a poll that was first sent at `sent_at`, and give each its `start_by`."""
+        start_by = min(received_at + _MAX_HOLD_SECONDS, sent_at + _MAX_POLL_AGE_SECONDS)
+        for lease in leases:
+            lease["start_by"] = start_by
+            self._leases.append((lease, received_at))
+        asyncio.get_running_loop().call_later(start_by - received_at, self._expire, start_by)
 
-    def add(self, leases: list[Json], received_at: float) -> None:
-        self._leases.extend((lease, received_at) for lease in leases)
-        asyncio.get_running_loop().call_later(_MAX_HOLD_SECONDS, self._expire, received_at)
-
-    def _expire(self, received_at: float) -> None:
-        if self._leases and self._leases[0][1] <= received_at:
+    def _expire(self, start_by: float) -> None:
+        if any(lease["start_by"] <= start_by for lease, _ in self._leases):
             self.release_all()
 
     def take(self) -> tuple[Json, float] | None:
         """Return the lease for a free slot, and when it arrived."""
         # A held GIL or a suspended process delays the timer.
-        if self.seconds_left:
+        if not is_too_late(self._leases[0][0]):
             return self._leases.popleft()
         self.release_all()
         return None
