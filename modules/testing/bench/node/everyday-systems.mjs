@@ -33,7 +33,7 @@ import { until } from './everyday-until.mjs';
  */
 export async function scheduledDb(urls, handle, sdk, apiKey) {
   /** @type {typeof import('../../../sdks/typescript/src/index.js')} */
-  const { ScheduledDb, defineTask } = await import(pathToFileURL(`${sdk}/index.mjs`).href);
+  const { ScheduledDb, defineTask } = await import(pathToFileURL(`${sdk}/index.js`).href);
   const settings = { url: urls[0], apiKey, namespace: 'default', timeoutMs: 60_000 };
   const producer = new ScheduledDb(settings);
   const consumer = new ScheduledDb(settings);
