@@ -9,7 +9,6 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.sdk.TypeScriptSdk;
 import io.scheduleddb.testkit.cluster.Await;
-import io.scheduleddb.testkit.cluster.CommandLine;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -144,7 +143,7 @@ class HeldLeasesIT {
     Await.LONG.untilEquals("the starts", 200, () -> starts().size());
     clients.getLast().queues().pause(queue);
     long paused = System.currentTimeMillis();
-    CommandLine.run("sh", "-c", "kill -CONT " + worker.pid());
+    assertEquals(0, new ProcessBuilder("sh", "-c", "kill -CONT " + worker.pid()).start().waitFor());
     assertNoHeldJobStartsAfter(paused);
     client().queues().resume(queue);
     assertAllComplete();
