@@ -91,15 +91,18 @@ class HeldLeasesTest {
     return "{\"status\":200}";
   }
 
+  private static String lease(String id) {
+    return """
+    {"token":"sdbl_%s","job_id":"%1$s","handler":"h","execution_id":"%1$s@0","attempt":1}\
+    """
+        .formatted(id);
+  }
+
   private static String leases(String... ids) {
-    String lease =
-        """
-        {"token":"sdbl_%s","job_id":"%1$s","handler":"h","execution_id":"%1$s@0","attempt":1}\
-        """;
     return ScriptedNode.response(
         200,
         Stream.of(ids)
-            .map(id -> lease.formatted(id))
+            .map(HeldLeasesTest::lease)
             .collect(Collectors.joining(",", "{\"leases\":[", "]}")));
   }
 
