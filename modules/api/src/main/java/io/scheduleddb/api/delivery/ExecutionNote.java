@@ -100,6 +100,10 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Long> EXPIRED_AHEAD =
       declare("!expiredahead", NoteType.LONG, Lifetime.DELIVERY);
 
+  /// The scheduled time of the execution that takes its place if its held lease is released.
+  public static final ExecutionNote<Instant> SUCCESSOR =
+      declare("!successor", NoteType.INSTANT, Lifetime.DELIVERY);
+
   /// The last checkpoint of an execution that has ended without completing.
   public static final ExecutionNote<String> CHECKPOINT =
       declare("!checkpoint", NoteType.TEXT, Lifetime.DELIVERY);

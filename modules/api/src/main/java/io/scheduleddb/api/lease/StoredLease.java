@@ -153,6 +153,11 @@ public record StoredLease(
     return holder.handler() != null;
   }
 
+  /// Returns whether the lease may still wait in its worker. A heartbeat or a step shows a start.
+  public boolean mayBeHeld() {
+    return phase.isOpen() && holder.isAhead && timing.heartbeatAt == null;
+  }
+
   public boolean isSuspended() {
     return phase == Phase.SUSPENDED;
   }

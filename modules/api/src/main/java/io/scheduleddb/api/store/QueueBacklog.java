@@ -39,5 +39,18 @@ public final class QueueBacklog {
   /// @param recurring how many of the cancelled executions belong to recurring jobs
   /// @param left the number of executions that stopped waiting during the step
   /// @param next null at the end
-  public record Emptied(int cancelled, int recurring, int left, @Nullable Position next) {}
+  /// @param hasHeldLeases whether workers may still release executions that they have leased ahead
+  public record Emptied(
+      int cancelled, int recurring, int left, @Nullable Position next, boolean hasHeldLeases) {
+
+    /// Returns the sum of this step and the following one.
+    public Emptied then(Emptied later) {
+      return new Emptied(
+          cancelled + later.cancelled,
+          recurring + later.recurring,
+          left + later.left,
+          later.next,
+          later.hasHeldLeases);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -27,12 +28,15 @@ record QueueEmptier(
   private static final int BATCH = 250;
 
   private static final int DRY_RUN_BATCH = 2_000;
+  private static final int MAX_LEASES_READ = 2_000;
 
   QueueBacklog.Emptied run(QueueBacklog.Selection selection, BooleanSupplier hasTime) {
     int cancelled = 0;
     int recurring = 0;
     int left = 0;
     QueueBacklog.Position next = selection.before();
+    // A lease that is released during the scan returns to a place that the scan may have passed.
+    boolean hadHeldLeases = hasHeldLeases(selection.queue());
     do {
       QueueBacklog.Selection rest =
           new QueueBacklog.Selection(selection.queue(), selection.content(), next);
@@ -49,7 +53,13 @@ record QueueEmptier(
       left += waiting.size() - done.size();
       next = batch.next();
     } while (next != null && hasTime.getAsBoolean());
-    return new QueueBacklog.Emptied(cancelled, recurring, left, next);
+    return new QueueBacklog.Emptied(
+        cancelled, recurring, left, next, hadHeldLeases || hasHeldLeases(selection.queue()));
+  }
+
+  private boolean hasHeldLeases(String queue) {
+    return commandClient.reader().leases().open(queue, MAX_LEASES_READ).stream()
+        .anyMatch(StoredLease::mayBeHeld);
   }
 
   private List<QueueBacklog.Item> show(

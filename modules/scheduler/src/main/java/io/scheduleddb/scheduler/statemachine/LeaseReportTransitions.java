@@ -305,8 +305,11 @@ final class LeaseReportTransitions {
     if (delay.isPositive()) {
       QueueTickets.releaseKey(ticket, context);
     }
-    PausedExecutions.released(
-        current, Objects.requireNonNull(context.entry(current, lease.due())), context);
+    SlotEntry released = Objects.requireNonNull(context.entry(current, lease.due()));
+    if (HeldExecutions.endIfSuperseded(current, released, lease, context)) {
+      return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
+    }
+    PausedExecutions.released(current, released, context);
     return new ReportResult.Accepted(true, null, null);
   }
 

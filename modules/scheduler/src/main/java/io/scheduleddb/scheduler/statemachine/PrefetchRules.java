@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -38,7 +39,7 @@ final class PrefetchRules {
     return !isLimited(job, context)
         && canSpareAttempt(job.spec(), entry, context)
         && !followsExpiry(entry, context)
-        && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && canBeMissed(job.spec()));
+        && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && dependsOnStart(job.spec()));
   }
 
   /// Returns whether a response with this execution may lease others ahead. One of them could crash
@@ -48,11 +49,10 @@ final class PrefetchRules {
         && !(context.has(LogFeature.EXPIRY_RELEASES_AHEAD) && followsExpiry(entry, context));
   }
 
-  /// Returns whether an expired lease is released instead of failed. A heartbeat or a step shows
-  /// that it has started. A job that has become at-most-once must not run again.
+  /// Returns whether an expired lease is released instead of failed. A job that has become
+  /// at-most-once must not run again.
   static boolean isReleasedAtExpiry(StoredLease lease, ApplyContext context) {
-    return lease.holder().isAhead()
-        && lease.timing().heartbeatAt() == null
+    return lease.mayBeHeld()
         && Objects.requireNonNull(context.writer().job(lease.job())).spec().policies().delivery()
             != Guarantee.AT_MOST_ONCE;
   }
@@ -103,9 +103,13 @@ final class PrefetchRules {
     return !RetryRules.isTooLate(expiry.plus(backoff), expiry, policy, entry, context.writer());
   }
 
-  private static boolean canBeMissed(JobSpec spec) {
+  /// Returns whether the job can be missed if it waits for the expiry, or frees its unique key when
+  /// it is leased.
+  private static boolean dependsOnStart(JobSpec spec) {
     Policies policies = spec.policies();
     return policies.misfireMaxAge() != null
+        || (policies.unique() instanceof Uniqueness(_, _, var release)
+            && release == Uniqueness.Release.STARTED)
         || (policies.misfire() == Policies.Misfire.SKIP
             && policies.workerAbsence() == Policies.WorkerAbsence.MISFIRE);
   }

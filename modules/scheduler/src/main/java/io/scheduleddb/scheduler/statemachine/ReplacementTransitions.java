@@ -64,6 +64,7 @@ final class ReplacementTransitions {
       if (job != null) {
         UniqueJobs.replaced(job, stored.job(), context);
         moveTrace(job, stored.job(), request.job().trace(), context);
+        HeldExecutions.replaced(job, stored.job(), request, context);
       }
       DebounceTransitions.supersedeRetries(stored.job(), request, context);
       IdempotencyTransitions.note(request.key(), stored.job(), null, context);

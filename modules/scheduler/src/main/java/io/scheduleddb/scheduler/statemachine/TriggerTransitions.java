@@ -123,6 +123,7 @@ final class TriggerTransitions {
       withdrawn = pending.due();
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
+    HeldExecutions.triggered(job, due, trigger, context);
     if (withdrawn != null) {
       EarlyEvents.move(job, withdrawn, due, context);
       if (trigger.trace() != null) {

@@ -168,7 +168,8 @@ public final class ExecutionTransitions {
     }
   }
 
-  private static void endOnce(
+  /// Updates the status of a one-time job after its execution at `due` has ended.
+  public static void endOnce(
       Job job, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       if (job.status() == JobStatus.IN_PROGRESS

@@ -4,8 +4,10 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.web.endpoint.common.AffectedWork;
 import io.scheduleddb.web.endpoint.common.BulkLog;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The bulk actions on open executions.
@@ -88,13 +91,18 @@ public final class BacklogEndpoints {
             Cursor.backlogPosition(request.query()));
     AffectedWork affected = new AffectedWork(request);
     String absence = UnknownNames.ofQueue(request, request.name("queue"));
+    ExecutionService executions = request.parts().services().executions();
     QueueBacklog.Emptied emptied =
-        request
-            .parts()
-            .services()
-            .executions()
-            .emptyQueue(
-                selection, reason, dryRun ? affected::add : null, new ScanBudget()::hasTime);
+        executions.emptyQueue(
+            selection, reason, dryRun ? affected::add : null, new ScanBudget()::hasTime);
+    if (!dryRun && emptied.next() == null && emptied.hasHeldLeases()) {
+      // Each of those leases starts in this time, or returns to the queue.
+      request.await(new CompletableFuture<>(), LeaseRequest.START_WINDOW);
+      QueueBacklog.Selection all =
+          new QueueBacklog.Selection(
+              selection.queue(), selection.content(), QueueBacklog.Position.START);
+      emptied = emptied.then(executions.emptyQueue(all, reason, null, new ScanBudget()::hasTime));
+    }
     if (!dryRun) {
       BulkLog.write(
           request, "empty " + request.rawId(), emptied.cancelled(), emptied.left(), reason);
