@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
@@ -14,14 +15,17 @@ import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// A random history of workers that lease ahead, and are killed and frozen. Meanwhile, a user
-/// pauses their queue, all deliveries or one job. [LeasingAheadHarmsNothing] must hold.
+/// postpones jobs, and pauses their queue, all deliveries or one job. [LeasingAheadHarmsNothing]
+/// must hold.
 final class LeasesAheadHistory {
   private static final String QUEUE = "work";
   private static final int BATCHES = 6;
@@ -34,6 +38,7 @@ final class LeasesAheadHistory {
   private final ResumableClient client;
   private final LeasingAheadHarmsNothing promise;
   private final List<PrefetchingWorker> workers;
+  private final Set<JobId> postponed = new HashSet<>();
   private boolean isPausing;
 
   LeasesAheadHistory(HistorySetup setup) {
@@ -79,15 +84,23 @@ final class LeasesAheadHistory {
   }
 
   private void create(String id) {
-    JobValues job =
+    client.ask(services -> services.jobs().create(draft(id, Duration.ZERO)));
+  }
+
+  private void postpone(JobId job) {
+    JobDraft later = draft(job.value(), Duration.ofSeconds(30));
+    client.ask(services -> services.jobs().replace(later, Precondition.none()));
+  }
+
+  private static JobDraft draft(String id, Duration delay) {
+    return ResumableClient.draft(
         new JobValues()
             .set(JobSchema.ID, id)
-            .set(JobSchema.DELAY, Duration.ZERO)
+            .set(JobSchema.DELAY, delay)
             .set(JobSchema.QUEUE, QUEUE)
             .set(JobSchema.HANDLER, "run")
             .set(JobSchema.HEARTBEAT_TIMEOUT, Duration.ofSeconds(5))
-            .set(JobSchema.MAX_ATTEMPTS, 3L);
-    client.ask(services -> services.jobs().create(ResumableClient.draft(job)));
+            .set(JobSchema.MAX_ATTEMPTS, 3L));
   }
 
   /// Interferes with a job that has just been leased.
@@ -97,6 +110,11 @@ final class LeasesAheadHistory {
       case 0 -> worker.kill();
       case 1 -> worker.freeze(Duration.ofMillis(random.nextInt(8_000)));
       default -> {}
+    }
+    if (random.nextInt(3) == 0
+        && !job.value().startsWith(PrefetchingWorker.CRASHING)
+        && postponed.add(job)) {
+      postpone(job);
     }
     switch (isPausing ? 0 : random.nextInt(5)) {
       case 1 ->

@@ -10,9 +10,11 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,12 +31,15 @@ import java.util.function.Predicate;
 ///
 /// A lease that was granted ahead never starts during a pause, and its expiry costs no attempt and
 /// no backoff. So a job fails only if as many other leases have expired as it has attempts. A job
-/// that crashes its worker does fail, after at most one start more than it has attempts.
+/// that crashes its worker does fail, after at most one start more than it has attempts. A job that
+/// is postponed while it is held isn't leased again for its old time.
 public final class LeasingAheadHarmsNothing extends Promise {
   private final ReferenceReplica replica;
   private final Set<LeaseId> granted = new HashSet<>();
   private final Set<LeaseId> ahead = new HashSet<>();
-  private final Map<Long, Integer> countedExpiries = new HashMap<>();
+  private final Map<Long, LeaseId> latest = new HashMap<>();
+  private final Set<ExecutionKey> postponed = new HashSet<>();
+  private final Map<ExecutionKey, Integer> countedExpiries = new HashMap<>();
   private final Map<JobId, Integer> starts = new HashMap<>();
   private Predicate<JobId> isPaused = _ -> false;
   private Consumer<JobId> listener = _ -> {};
@@ -82,7 +87,10 @@ public final class LeasingAheadHarmsNothing extends Promise {
       if (job.status() == JobStatus.COMPLETED) {
         check(started > 0, "a job completed without running", job.id());
       } else {
-        check(expiries(job.number()) == attempts, "a job failed with attempts left", job.id());
+        boolean isExhausted =
+            countedExpiries.entrySet().stream()
+                .anyMatch(it -> it.getKey().job() == job.number() && it.getValue() == attempts);
+        check(isExhausted, "a job failed with attempts left", job.id());
       }
       check(
           !job.id().value().startsWith(crashing) || started <= attempts + 1,
@@ -103,6 +111,11 @@ public final class LeasingAheadHarmsNothing extends Promise {
       } else if (command instanceof LeaseCommand.ExpireLease expire
           && replies.get(i) instanceof Reply.Done) {
         expired(expire.lease(), entry.time());
+      } else if (command instanceof JobCommand.ReplaceJob
+          && replies.get(i) instanceof Reply.Stored stored
+          && latest.get(stored.job().number()) instanceof LeaseId lease
+          && ahead.contains(lease)) {
+        postponed.add(ExecutionKey.of(lease));
       }
     }
   }
@@ -114,13 +127,19 @@ public final class LeasingAheadHarmsNothing extends Promise {
     if (isAhead) {
       ahead.add(lease.id());
     }
-    check(lease.attempt() == 1 + expiries(lease.job()), "a held lease cost an attempt", lease);
+    latest.put(lease.job(), lease.id());
+    ExecutionKey key = ExecutionKey.of(lease.id());
+    check(!postponed.contains(key), "a postponed job was leased for its old time", lease);
+    check(
+        lease.attempt() == 1 + countedExpiries.getOrDefault(key, 0),
+        "a held lease cost an attempt",
+        lease);
     listener.accept(Objects.requireNonNull(replica.reader().job(lease.job())).id());
   }
 
   private void expired(LeaseId lease, Instant now) {
     if (!ahead.contains(lease)) {
-      countedExpiries.merge(lease.job(), 1, Integer::sum);
+      countedExpiries.merge(ExecutionKey.of(lease), 1, Integer::sum);
       return;
     }
     SlotEntry next = replica.reader().openExecutions().entry(lease.job(), lease.due());
@@ -130,9 +149,5 @@ public final class LeasingAheadHarmsNothing extends Promise {
             || !at.isAfter(now.plusMillis(1)),
         "a held lease cost a backoff",
         next);
-  }
-
-  private int expiries(long job) {
-    return countedExpiries.getOrDefault(job, 0);
   }
 }
