@@ -16,13 +16,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills, freezes and partitions the leader and a follower of three nodes behind one address, while
-/// an application in each language uses that address. `scripts/soak service` runs it.
+/// an application in each language uses that address. Each fault begins once their busy connections
+/// have collected at the leader. `scripts/soak service` runs it.
 @Timeout(3600)
 class ServiceFailoverSoak {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -69,6 +71,10 @@ class ServiceFailoverSoak {
               ServerProcess leader = cluster.awaitAgreed(TIMEOUT, cluster.nodes());
               ServerProcess victim =
                   role.equals("leader") ? leader : cluster.others(leader).get(round % 2);
+              Await.LONG.untilEquals(
+                  "the nodes that get writes",
+                  Set.of(leader.place()),
+                  () -> service.writtenWithin(Duration.ofSeconds(2)));
               Instant start = Instant.now().plusSeconds(3);
               var calls = new CancelledCalls(name, receiver, start, leader.api());
               Await.pause(Duration.between(Instant.now(), start));

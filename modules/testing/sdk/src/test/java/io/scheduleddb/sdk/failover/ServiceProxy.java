@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 
 /// One address for several nodes, like the Service in `k8s/`. It sends each new connection to a
 /// random ready node, and leaves open connections alone. Its readiness probe is the StatefulSet's.
@@ -25,6 +28,7 @@ final class ServiceProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<NodePlace> ready = ConcurrentHashMap.newKeySet();
+  private final Map<NodePlace, Long> lastWriteNanos = new ConcurrentHashMap<>();
 
   ServiceProxy(List<ServerProcess> nodes) throws IOException {
     for (ServerProcess node : nodes) {
@@ -40,6 +44,15 @@ final class ServiceProxy implements AutoCloseable {
 
   int readyNodes() {
     return ready.size();
+  }
+
+  /// Returns the nodes that have received a `POST` request within `period`.
+  Set<NodePlace> writtenWithin(Duration period) {
+    long now = System.nanoTime();
+    return lastWriteNanos.entrySet().stream()
+        .filter(each -> now - each.getValue() < period.toNanos())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   private void probe(NodePlace node) {
@@ -84,19 +97,25 @@ final class ServiceProxy implements AutoCloseable {
       if (!nodes.isEmpty()) {
         NodePlace node = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
         Socket backend = new Socket(node.host(), node.httpPort());
-        threads.execute(() -> copy(backend, client));
-        copy(client, backend);
+        threads.execute(() -> copy(backend, client, () -> {}));
+        copy(client, backend, () -> lastWriteNanos.put(node, System.nanoTime()));
       }
     } catch (IOException _) {
       // The node is down, so the client sees its connection close.
     }
   }
 
-  private static void copy(Socket from, Socket to) {
+  private static void copy(Socket from, Socket to, Runnable onPost) {
     try (from;
         to) {
       to.setTcpNoDelay(true);
-      from.getInputStream().transferTo(to.getOutputStream());
+      byte[] buffer = new byte[8192];
+      for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
+        if (new String(buffer, 0, count, StandardCharsets.ISO_8859_1).startsWith("POST ")) {
+          onPost.run();
+        }
+        to.getOutputStream().write(buffer, 0, count);
+      }
     } catch (IOException _) {
       // The other direction has ended.
     }
