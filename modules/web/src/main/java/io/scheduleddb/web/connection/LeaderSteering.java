@@ -29,16 +29,17 @@ public final class LeaderSteering {
   /// handshake is a negligible part of their cost.
   static final int MAX_WRITES = 512;
 
-  /// The number of early closes that a node allows at once, as after a change of the leader.
-  static final int BURST = 200;
+  private static final Rate PLAIN = new Rate(200, Duration.ofMillis(200));
+  private static final Rate TLS = new Rate(32, Duration.ofSeconds(10));
 
-  /// The time in which the node earns one early close.
-  private static final Duration PLAIN_INTERVAL = Duration.ofMillis(200);
-
-  private static final Duration TLS_INTERVAL = Duration.ofSeconds(10);
+  /// A limit on early closes.
+  ///
+  /// @param burst how many a node allows at once, as after a change of the leader
+  /// @param interval the time in which it earns another
+  private record Rate(int burst, Duration interval) {}
 
   private final LongSupplier nanoTime;
-  private final long intervalNanos;
+  private final Rate rate;
 
   /// The time from which the whole burst is available again.
   private long refilledAtNanos;
@@ -47,7 +48,7 @@ public final class LeaderSteering {
   /// @param tls whether clients connect with TLS
   public LeaderSteering(LongSupplier nanoTime, boolean tls) {
     this.nanoTime = nanoTime;
-    intervalNanos = (tls ? TLS_INTERVAL : PLAIN_INTERVAL).toNanos();
+    rate = tls ? TLS : PLAIN;
     refilledAtNanos = nanoTime.getAsLong();
   }
 
@@ -80,8 +81,9 @@ public final class LeaderSteering {
 
   private synchronized boolean tryAcquire() {
     long now = nanoTime.getAsLong();
+    long intervalNanos = rate.interval().toNanos();
     long debtNanos = Math.max(0, refilledAtNanos - now) + intervalNanos;
-    if (debtNanos > BURST * intervalNanos) {
+    if (debtNanos > rate.burst() * intervalNanos) {
       return false;
     }
     refilledAtNanos = now + debtNanos;

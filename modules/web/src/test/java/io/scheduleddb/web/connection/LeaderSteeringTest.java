@@ -1,6 +1,5 @@
 package io.scheduleddb.web.connection;
 
-import static io.scheduleddb.web.connection.LeaderSteering.BURST;
 import static io.scheduleddb.web.connection.LeaderSteering.MAX_WRITES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,13 +18,13 @@ final class LeaderSteeringTest {
   private final LeaderSteering tls = new LeaderSteering(() -> nanos, true);
 
   private static long earlyCloses(LeaderSteering steering) {
-    return IntStream.range(0, 10 * BURST).filter(_ -> steering.closesAfter(8)).count();
+    return IntStream.range(0, 1_000).filter(_ -> steering.closesAfter(8)).count();
   }
 
   @Test
   void closesAtALimitedRateAfterTheBurstAndLessOftenWithTls() {
-    assertEquals(BURST, earlyCloses(plain));
-    assertEquals(BURST, earlyCloses(tls));
+    assertEquals(200, earlyCloses(plain));
+    assertEquals(32, earlyCloses(tls));
 
     nanos += Duration.ofSeconds(20).toNanos();
 
@@ -37,12 +36,12 @@ final class LeaderSteeringTest {
   void anIdleNodeSavesUpOnlyOneBurst() {
     nanos += Duration.ofDays(1).toNanos();
 
-    assertEquals(BURST, earlyCloses(plain));
+    assertEquals(200, earlyCloses(plain));
   }
 
   @Test
   void aClientThatUsesUpTheRateOnlyDelaysOthers() {
-    assertEquals(BURST, earlyCloses(plain));
+    assertEquals(200, earlyCloses(plain));
 
     assertFalse(plain.closesAfter(MAX_WRITES - 1));
     assertTrue(plain.closesAfter(MAX_WRITES));
