@@ -113,9 +113,8 @@ public final class LeasingAheadHarmsNothing extends Promise {
         expired(expire.lease(), entry.time());
       } else if (command instanceof JobCommand.ReplaceJob
           && replies.get(i) instanceof Reply.Stored stored
-          && latest.get(stored.job().number()) instanceof LeaseId lease
-          && ahead.contains(lease)) {
-        postponed.add(ExecutionKey.of(lease));
+          && ahead.contains(latest.get(stored.job().number()))) {
+        postponed.add(ExecutionKey.of(Objects.requireNonNull(latest.get(stored.job().number()))));
       }
     }
   }
