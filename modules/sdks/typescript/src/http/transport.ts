@@ -26,6 +26,8 @@ export interface TransportRequest extends ApiRequest {
   traceparents?: (string | undefined)[] | undefined;
   /** How many leases a poll accepts beyond its `max`. */
   prefetch?: number;
+  /** Whether the server may delay the response to these reports, because the next poll doesn't wait for it. */
+  deferrable?: boolean;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
   /** Goes to the leader although it has `waitMs`, which must be short. */
@@ -117,6 +119,9 @@ export class Transport {
     }
     if (request.generatedIds?.includes('1')) {
       headers['scheduled-db-generated-ids'] = request.generatedIds;
+    }
+    if (request.deferrable) {
+      headers['scheduled-db-deferrable'] = 'true';
     }
     if (request.prefetch) {
       headers['scheduled-db-prefetch'] = String(request.prefetch);

@@ -108,7 +108,7 @@ export class LeaseReporter {
 
   async #sendBatch(reports: PendingReport[]): Promise<void> {
     const json = `{"reports":[${reports.map((each) => each.json).join(',')}]}`;
-    const request = { json, global: true, urgent: true, repeatable: true, timeoutMs: TIMEOUT_MS };
+    const request = { json, global: true, urgent: true, repeatable: true, deferrable: true, timeoutMs: TIMEOUT_MS };
     try {
       const { results } = await this.#transport.send<Api.LeaseReportResults>('POST', '/leases/batch', request);
       reports.forEach(({ resolve, reject }, index) => {

@@ -15,6 +15,7 @@ from .incidents import Incident
 # A hung node must not use up the shortest heartbeat_timeout, which is 5 s. Silence is noticed after a third of this.
 _TIMEOUT_SECONDS = 6
 _MAX_REQUESTS = 4
+_HEADERS = {"Scheduled-Db-Deferrable": "true"}  # The next poll doesn't wait for the response.
 _MAX_BATCH_REPORTS = 500
 _MAX_BATCH_BYTES = 256 << 10
 _Listener = Callable[[Json | Exception], None]
@@ -85,7 +86,9 @@ class Reporter:
     def _request(self, reports: list[bytes]) -> list[Json | Exception]:
         body = b'{"reports":[%s]}' % b",".join(reports)
         try:
-            response = self._transport.send("POST", "/leases/batch", body, namespaced=False, timeout=_TIMEOUT_SECONDS)
+            response = self._transport.send(
+                "POST", "/leases/batch", body, headers=_HEADERS, namespaced=False, timeout=_TIMEOUT_SECONDS
+            )
             return [ApiError(each["problem"]) if "problem" in each else each for each in response["results"]]
         except Exception as error:
             if len(reports) > 1 and isinstance(error, ApiError) and error.status in (400, 413):

@@ -2144,6 +2144,11 @@ paths:
       summary: Send several reports at once
       description: |
         The reports are applied in order, and each has its own result. Needs no API key.
+      parameters:
+        - name: Scheduled-Db-Deferrable
+          in: header
+          description: Whether the worker polls again without waiting for the response, which can then take 100 ms longer
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:

@@ -59,6 +59,14 @@ class ReportDeferralTest {
   }
 
   @Test
+  void aWorkerCanSayThatItDoesNotWait() {
+    workers.enqueue("a");
+    GrantedLease lease = workers.take();
+    assertTrue(allows(lease, LeaseFixture.COMPLETE, true));
+    assertFalse(allows(lease, LeaseFixture.FAIL, true));
+  }
+
+  @Test
   void aCompletionThatFreesAKeyGoesAtOnceAndSoDoTheNextOnes() {
     workers.enqueue("plain");
     GrantedLease plain = workers.take();
@@ -94,8 +102,12 @@ class ReportDeferralTest {
   }
 
   private boolean allows(GrantedLease lease, LeaseReport.Action action) {
+    return allows(lease, action, false);
+  }
+
+  private boolean allows(GrantedLease lease, LeaseReport.Action action, boolean isDeferrable) {
     long job = simulation.job(lease.job().value()).number();
     LeaseId id = new LeaseId(job, lease.due(), lease.attempt(), lease.fence());
-    return deferral.allows(List.of(new LeaseCommand.Report(id, action, null)));
+    return deferral.allows(List.of(new LeaseCommand.Report(id, action, null)), isDeferrable);
   }
 }

@@ -53,8 +53,9 @@ public interface DeliveryService {
   /// Returns whether a worker may still start a job that an applied pause, cancellation or deletion
   /// has stopped. That lasts for at most [io.scheduleddb.api.lease.LeaseRequest#START_WINDOW].
   ///
-  /// @param namespace the namespace of the request, which doesn't wait for the changes of others
-  boolean workerMayStartStoppedJob(NamespaceName namespace);
+  /// @param namespace the namespace of the request, which doesn't wait for the changes of others;
+  ///   null for all
+  boolean workerMayStartStoppedJob(@Nullable NamespaceName namespace);
 
   /// Returns the earliest start time among the open executions of the job with this number. Returns
   /// [Instant#MIN] if one of them has no start time, such as a leased one, or if none is open.

@@ -42,7 +42,14 @@ public interface LeaseService {
   void onWork(Consumer<String> listener);
 
   /// Applies reports in order, in as few log entries as possible. Returns one result for each.
-  List<ReportResult> report(List<LeaseReport> reports);
+  ///
+  /// @param isDeferrable whether the worker polls again without waiting for the response
+  List<ReportResult> report(List<LeaseReport> reports, boolean isDeferrable);
+
+  /// Applies reports whose sender may be waiting for the response.
+  default List<ReportResult> report(List<LeaseReport> reports) {
+    return report(reports, false);
+  }
 
   /// Returns the open leases after `after`, or from the first if it is null.
   ResultPage<LeaseStatus, LeaseStatus.Position> leases(

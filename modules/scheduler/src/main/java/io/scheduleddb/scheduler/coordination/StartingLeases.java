@@ -75,10 +75,13 @@ public final class StartingLeases {
         new Stop(null));
   }
 
-  /// Returns whether a request in `namespace` has to wait for a stopped lease.
-  public synchronized boolean hasStopped(NamespaceName namespace) {
+  /// Returns whether a request in `namespace`, or in all if it is null, has to wait for a stopped
+  /// lease.
+  public synchronized boolean hasStopped(@Nullable NamespaceName namespace) {
     forgetOld();
-    return stops.containsValue(new Stop(namespace)) || stops.containsValue(new Stop(null));
+    return stops.values().stream()
+        .anyMatch(stop ->
+            namespace == null || stop.namespace == null || namespace.equals(stop.namespace));
   }
 
   private synchronized void stop(Predicate<Grant> isStopped, Stop stop) {

@@ -93,7 +93,7 @@ public record ReplicatedDeliveryService(
   }
 
   @Override
-  public boolean workerMayStartStoppedJob(NamespaceName namespace) {
+  public boolean workerMayStartStoppedJob(@Nullable NamespaceName namespace) {
     return starting.hasStopped(namespace);
   }
 }

@@ -242,8 +242,8 @@ public final class ReplicatedLeaseService implements LeaseService {
   }
 
   @Override
-  public List<ReportResult> report(List<LeaseReport> reports) {
-    return reporter.report(reports);
+  public List<ReportResult> report(List<LeaseReport> reports, boolean isDeferrable) {
+    return reporter.report(reports, isDeferrable);
   }
 
   @Override

@@ -15,8 +15,9 @@ import java.util.List;
 
 /// Decides whether reports may wait for another command's log entry. Thread-safe.
 ///
-/// Only completions may, and only while their worker is polling, because one that waits for the
-/// response before its next poll would be idle meanwhile.
+/// Only completions may. A worker that waits for the response before its next poll would be idle
+/// meanwhile, so it must be polling, or say that it doesn't wait. The SDKs say so, because they
+/// send the report and the next poll together, and the report usually arrives first.
 public final class ReportDeferral {
   /// More completions than these are worth a log entry of their own.
   private static final int MAX_REPORTS = 16;
@@ -37,7 +38,7 @@ public final class ReportDeferral {
   }
 
   /// Returns whether a command with these reports may be deferred.
-  public boolean allows(List<LeaseCommand.Report> reports) {
+  public boolean allows(List<LeaseCommand.Report> reports, boolean isDeferrable) {
     if (reports.isEmpty() || reports.size() > MAX_REPORTS) {
       return false;
     }
@@ -45,20 +46,21 @@ public final class ReportDeferral {
       if (report.action() instanceof LeaseReport.Suspend) {
         awaitedAt = clock.instant();
       }
-      if (!(report.action() instanceof LeaseReport.Complete && allows(report.lease()))) {
+      if (!(report.action() instanceof LeaseReport.Complete
+          && allows(report.lease(), isDeferrable))) {
         return false;
       }
     }
     return Duration.between(awaitedAt, clock.instant()).abs().compareTo(PAUSE) > 0;
   }
 
-  private boolean allows(LeaseId id) {
+  private boolean allows(LeaseId id, boolean isDeferrable) {
     StoredLease lease = reader.leases().lease(id.job(), id.due());
     if (lease == null || lease.phase() != StoredLease.Phase.OPEN || !lease.id().equals(id)) {
       return false;
     }
     String worker = lease.holder().worker();
-    if (worker == null || !polls.isPolling(lease.holder().queue(), worker)) {
+    if (worker == null || !(isDeferrable || polls.isPolling(lease.holder().queue(), worker))) {
       return false;
     }
     Job job = reader.job(id.job());

@@ -160,8 +160,8 @@ final class AwaitedWorkers {
     }
 
     @Override
-    public List<ReportResult> report(List<LeaseReport> reports) {
-      List<ReportResult> results = leases.report(reports);
+    public List<ReportResult> report(List<LeaseReport> reports, boolean isDeferrable) {
+      List<ReportResult> results = leases.report(reports, isDeferrable);
       for (int i = 0; i < results.size(); i++) {
         if (!(results.get(i) instanceof ReportResult.Extended
             || results.get(i) instanceof ReportResult.StepSaved

@@ -129,7 +129,10 @@ final class ReportSender {
       List<JsonObject> results =
           Requests.await(
               requests.send(
-                  LeaseReport.request(batch).timeLimit(timeLimit),
+                  // The next poll doesn't wait for the response.
+                  LeaseReport.request(batch)
+                      .header("Scheduled-Db-Deferrable", "true")
+                      .timeLimit(timeLimit),
                   response -> response.json().objects("results")));
       if (results.size() != batch.size()) {
         throw new IllegalStateException(

@@ -58,7 +58,7 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   }
 
   @Override
-  public boolean workerMayStartStoppedJob(NamespaceName namespace) {
+  public boolean workerMayStartStoppedJob(@Nullable NamespaceName namespace) {
     return all.workerMayStartStoppedJob(namespace);
   }
 

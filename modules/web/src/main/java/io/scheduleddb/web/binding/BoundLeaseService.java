@@ -62,8 +62,8 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
 
   /// The tokens authorize the reports.
   @Override
-  public List<ReportResult> report(List<LeaseReport> reports) {
-    return all.report(reports);
+  public List<ReportResult> report(List<LeaseReport> reports, boolean isDeferrable) {
+    return all.report(reports, isDeferrable);
   }
 
   @Override

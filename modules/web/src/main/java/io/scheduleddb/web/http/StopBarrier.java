@@ -26,14 +26,14 @@ public final class StopBarrier {
   /// Longer than any fence window, so the wait can end even if this node learns nothing more.
   private static final Duration MAX_WAIT = Duration.ofSeconds(7);
 
-  private record Armed(DeliveryService deliveries, NamespaceName namespace) {}
+  private record Armed(DeliveryService deliveries, @Nullable NamespaceName namespace) {}
 
   private @Nullable Armed armed;
 
   StopBarrier() {}
 
   /// Makes the request's response wait.
-  void arm(DeliveryService deliveries, NamespaceName namespace) {
+  void arm(DeliveryService deliveries, @Nullable NamespaceName namespace) {
     armed = new Armed(deliveries, namespace);
   }
 
@@ -54,7 +54,7 @@ public final class StopBarrier {
   /// Waits now, for an endpoint whose response depends on when the wait ends. Call it after the
   /// request's last change.
   public void await() {
-    if (armed instanceof Armed(DeliveryService deliveries, NamespaceName namespace)) {
+    if (armed instanceof Armed(var deliveries, var namespace)) {
       armed = null;
       waitWhile(
           () -> deliveries.workerMayStartStoppedJob(namespace),

@@ -1,5 +1,7 @@
 package io.scheduleddb.web.endpoint.execution;
 
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Outcome;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The endpoints for the holder of a lease. The token is their only credential.
 public final class LeaseReportEndpoints {
+
+  private static final HeaderName DEFERRABLE = HeaderNames.create("Scheduled-Db-Deferrable");
 
   private LeaseReportEndpoints() {}
 
@@ -51,9 +55,11 @@ public final class LeaseReportEndpoints {
     List<ReportForm> forms = ReportForm.readBatch(exchange.content().requiredText());
     List<LeaseReport> valid =
         forms.stream().filter(form -> form.problem() == null).map(ReportForm::report).toList();
+    boolean isDeferrable = "true".equals(exchange.header(DEFERRABLE));
     LeaseService service = exchange.parts().services().leases();
     Iterator<ReportResult> results =
-        (valid.isEmpty() ? List.<ReportResult>of() : service.report(valid)).iterator();
+        (valid.isEmpty() ? List.<ReportResult>of() : service.report(valid, isDeferrable))
+            .iterator();
     JsonBuffer out = new JsonBuffer().open('{').name("results").open('[');
     for (int i = 0; i < forms.size(); i++) {
       ReportForm form = forms.get(i);
