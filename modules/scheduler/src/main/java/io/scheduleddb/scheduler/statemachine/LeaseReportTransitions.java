@@ -11,7 +11,6 @@ import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.QueueTicket;
-import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -31,9 +30,7 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
-import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.queue.ReportedRateLimits;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +110,7 @@ final class LeaseReportTransitions {
                     extend(lease, lease.progress(), context), checkAfter, null, null);
               });
       case LeaseReport.Suspend _ when lease.isOfWorker() && lease.phase().stop() != null ->
-          release(lease, Duration.ZERO, context);
+          LeaseReleases.release(lease, Duration.ZERO, context);
       case LeaseReport.Suspend wait ->
           withSteps(
               report,
@@ -144,7 +141,7 @@ final class LeaseReportTransitions {
                   report.diagnostics(),
                   context);
       case LeaseReport.Release(var delay, var checkpoint, _) ->
-          release(lease.saving(checkpoint), delay, context);
+          LeaseReleases.release(lease.saving(checkpoint), delay, context);
     };
   }
 
@@ -278,39 +275,6 @@ final class LeaseReportTransitions {
     int used = ShutdownReturns.used(context.notes(), lease.job(), lease.due(), lease.attempt());
     context.putNote(entry, ExecutionNote.SHUTDOWNS, used + 1);
     return true;
-  }
-
-  /// Returns an execution to its queue with the same attempt number. Its ticket keeps its position
-  /// and its key, and tells the dispatcher that the misfire and overlap policies have been applied.
-  static ReportResult release(StoredLease lease, Duration delay, ApplyContext context) {
-    Job job = Objects.requireNonNull(context.writer().job(lease.job()));
-    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
-    Leases.free(lease, context);
-    Instant until = context.now().plus(delay).plusMillis(1);
-    context.writer().leases().put(lease.released(until));
-    LeaseCheckpoints.attemptEnded(entry, context);
-    context.putNote(entry, ExecutionNote.AT_MOST_ONCE, null);
-    if (lease.phase().stop() != null) {
-      context.executions().remove(entry);
-      ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
-      return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
-    }
-    QueueTicket ticket = Leases.ticket(lease, entry, context).at(Stage.RETRY);
-    context.putTicket(ticket);
-    if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
-      context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
-    }
-    Job current = Objects.requireNonNull(context.writer().job(lease.job()));
-    context.executions().move(current, entry, new Timed(until));
-    if (delay.isPositive()) {
-      QueueTickets.releaseKey(ticket, context);
-    }
-    SlotEntry released = Objects.requireNonNull(context.entry(current, lease.due()));
-    if (HeldExecutions.endIfSuperseded(current, released, lease, context)) {
-      return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
-    }
-    PausedExecutions.released(current, released, context);
-    return new ReportResult.Accepted(true, null, null);
   }
 
   /// Handles the two reports that count without an open lease: one that overtakes the record of its

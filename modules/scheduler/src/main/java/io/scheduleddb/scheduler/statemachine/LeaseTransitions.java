@@ -68,7 +68,7 @@ final class LeaseTransitions {
     if (PrefetchRules.isReleasedAtExpiry(lease, context)) {
       context.telemetry().leaseEnded(attempt);
       context.putNote(lease.job(), lease.due(), ExecutionNote.EXPIRED_AHEAD, lease.fence());
-      LeaseReportTransitions.release(lease, Duration.ZERO, context);
+      LeaseReleases.release(lease, Duration.ZERO, context);
     } else {
       AttemptOutputs.expired(lease, context);
       end(lease, Phase.EXPIRED, attempt, expire.verdict(), false, context);
