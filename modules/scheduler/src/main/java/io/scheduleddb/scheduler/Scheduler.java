@@ -24,7 +24,6 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
-import io.scheduleddb.scheduler.coordination.StartingLeases;
 import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
@@ -120,8 +119,6 @@ public final class Scheduler {
   private final Inbox inbox = new Inbox();
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries = new RecentDeliveries();
-  private LongSupplier nanoTime = System::nanoTime;
-  private final StartingLeases starting = new StartingLeases(() -> nanoTime.getAsLong());
   private final SchedulerStateMachine stateMachine;
   private UnaryOperator<LeaseService> leaseDecorator = UnaryOperator.identity();
 
@@ -144,7 +141,7 @@ public final class Scheduler {
     this.calendars = CalendarCache.of(store);
     this.stateMachine =
         new SchedulerStateMachine(
-            options, store, telemetry, jobLocks, fence, inbox, calendars, deliveries, starting);
+            options, store, telemetry, jobLocks, fence, inbox, calendars, deliveries);
   }
 
   /// Returns the state machine that the log is applied to.
@@ -161,7 +158,7 @@ public final class Scheduler {
   /// Replaces `System.nanoTime` for simulated workers. Real ones ignore a test clock. Call this
   /// before [#connect].
   public void simulateElapsedTime(LongSupplier nanos) {
-    nanoTime = nanos;
+    stateMachine.startingLeases().measureWith(nanos);
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].
@@ -242,7 +239,8 @@ public final class Scheduler {
             new ReplicatedOverviewService(
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
-            new ReplicatedDeliveryService(commandClient, store::applied, starting),
+            new ReplicatedDeliveryService(
+                commandClient, store::applied, stateMachine.startingLeases()),
             leaseDecorator.apply(
                 new ReplicatedLeaseService(
                     options.node(),

@@ -31,7 +31,7 @@ final class LoglessServer {
                 List::of,
                 WebOptions.Browsers.DEFAULT),
             Tracing.NONE);
-    var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
+    var log = new SimulatedLog(_ -> null, _ -> 0, () -> true);
     var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
     rest.serve(new NodeServices(services, log, null, null, null, clock, CallSettings.NONE));
     return rest;

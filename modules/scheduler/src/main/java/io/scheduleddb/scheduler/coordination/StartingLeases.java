@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartingLeases {
   private static final long WINDOW_NANOS = LeaseRequest.START_WINDOW.toNanos();
 
-  private final LongSupplier nanoTime;
+  private LongSupplier nanoTime = System::nanoTime;
 
   /// In the order of their grants.
   private final Map<LeaseId, Grant> grants = new LinkedHashMap<>();
@@ -37,8 +37,9 @@ public final class StartingLeases {
   /// @param namespace the namespace whose requests wait; null for all
   private record Stop(@Nullable NamespaceName namespace) {}
 
-  public StartingLeases(LongSupplier nanoTime) {
-    this.nanoTime = nanoTime;
+  /// Replaces the monotonic clock, for a simulation.
+  public synchronized void measureWith(LongSupplier nanos) {
+    nanoTime = nanos;
   }
 
   /// Adds a lease that has just been granted.
