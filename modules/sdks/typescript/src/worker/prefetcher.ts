@@ -15,7 +15,7 @@ const MAX_OUTCOME_DELAY_MS = 10;
  * Holds the leases that a poll has returned beyond the free slots.
  *
  * A round lasts from that response until the next poll, but at most `MAX_HOLD_MS`. Its outcomes wait briefly, so that
- * they share requests. Held leases get no heartbeats, which would tell the server that they have started.
+ * they share requests. Held leases get no heartbeats, which would show the server that they have started.
  */
 export class Prefetcher {
   readonly #forecast = new StartForecast();

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>Leases beyond the poll's {@code max} are held: the thread starts them as slots become free,
  * and releases those that are left after {@link StartForecast#MAX_HOLD_NANOS}. They get no
- * heartbeats, which would tell the server that they have started. Meanwhile, outcomes wait briefly,
+ * heartbeats, which would show the server that they have started. Meanwhile, outcomes wait briefly,
  * so that they share requests.
  */
 final class LeaseStarter {

@@ -34,7 +34,7 @@ public final class LeaderSteering {
 
   /// A limit on early closes.
   ///
-  /// @param burst how many a node allows at once, as after a change of the leader
+  /// @param burst how many a node allows at once, as after a failover
   /// @param interval the time in which it earns another
   private record Rate(int burst, Duration interval) {}
 
