@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.job.DroppedTimes;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
@@ -40,7 +41,8 @@ class HealthStoreTest extends StoreContract {
         .as(status)
         .withHealth(
             new HealthRecord(
-                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11), 12));
+                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11), 12,
+                new DroppedTimes(at(13), 14, at(15))));
   }
 
   private static SlotEntry entry(Instant start, long job, int due, int attempt) {

@@ -170,6 +170,14 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Boolean> OVERDUE =
       declare("!overdue", NoteType.FLAG, Lifetime.DELIVERY);
 
+  /// It was missed as a failure, and its notification stands for this many scheduled times.
+  public static final ExecutionNote<Integer> MISSED_TIMES =
+      declare("!missed", NoteType.INTEGER, Lifetime.DELIVERY);
+
+  /// The time to which a request has moved its retry.
+  public static final ExecutionNote<Instant> MOVED_TO =
+      declare("!moved", NoteType.INSTANT, Lifetime.DELIVERY);
+
   /// Begins the keys of the notes that a job has, at the epoch, while descendants of its executions
   /// are being cancelled. The history of a deleted job stays until they are gone.
   public static final String CANCELLATION_PREFIX = "!cancelling:";

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param place its position among the pending notifications
 /// @param failures the job's consecutive failures; for [Kind#RECOVERED] and [Kind#ACKNOWLEDGED],
-///   the number before that event; for [Kind#MERGED] and [Kind#BACKLOG], a count
+///   the number before that event; for [Kind#MERGED], [Kind#BACKLOG] and [Kind#DROPPED], a count
 /// @param outcome null if the execution is still open
 /// @param at when the event happened
 public record Notification(
@@ -127,7 +127,9 @@ public record Notification(
     /// The job of an open alert was deleted or cancelled. Only alerting services get it.
     CLOSED,
     /// A user has ended the trouble of a recurring job without a success.
-    ACKNOWLEDGED;
+    ACKNOWLEDGED,
+    /// A recurring job has dropped scheduled times without failing. The place names the oldest.
+    DROPPED;
 
     /// Returns whether it reports that earlier trouble is over, and so resolves an alert.
     public boolean endsTrouble() {
@@ -136,7 +138,7 @@ public record Notification(
 
     /// Returns the name used in the API.
     public String text() {
-      return name().toLowerCase(Locale.ROOT);
+      return (this == DROPPED ? MISSED : this).name().toLowerCase(Locale.ROOT);
     }
   }
 

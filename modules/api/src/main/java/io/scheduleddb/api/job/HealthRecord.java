@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param expiredAt when the lease of the last of them expired, or null if it ended otherwise
 /// @param acknowledgedFailures the failures that acknowledgments have removed from the streak. They
 ///   still count toward `after` and `pause_after_failures`
+/// @param dropped null if no time has been dropped since one last started. A success keeps it
 public record HealthRecord(
     @Nullable Instant lastSuccess,
     @Nullable Instant recoveredAt,
@@ -30,9 +31,10 @@ public record HealthRecord(
     @Nullable Instant replacedSince,
     @Nullable Instant failingSince,
     @Nullable Instant expiredAt,
-    int acknowledgedFailures) {
+    int acknowledgedFailures,
+    @Nullable DroppedTimes dropped) {
   public static final HealthRecord NONE =
-      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null, null, 0);
+      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null, null, 0, null);
 
   /// Returns the record after a success.
   public HealthRecord succeeded(Instant now) {
@@ -40,6 +42,7 @@ public record HealthRecord(
       it.lastSuccess = now;
       it.recoveredAt = unhealthySince == null ? recoveredAt : now;
       it.resumedAt = resumedAt;
+      it.dropped = dropped;
     });
   }
 
@@ -124,6 +127,7 @@ public record HealthRecord(
     public @Nullable Instant failingSince = HealthRecord.this.failingSince;
     public @Nullable Instant expiredAt = HealthRecord.this.expiredAt;
     public int acknowledgedFailures = HealthRecord.this.acknowledgedFailures;
+    public @Nullable DroppedTimes dropped = HealthRecord.this.dropped;
 
     private Changes() {}
   }
@@ -144,6 +148,7 @@ public record HealthRecord(
         it.replacedSince,
         it.failingSince,
         it.expiredAt,
-        it.acknowledgedFailures);
+        it.acknowledgedFailures,
+        it.dropped);
   }
 }

@@ -13,6 +13,10 @@ public enum StoredReason {
   /// A pause skipped an execution that hadn't started. What it was waiting for may follow.
   PAUSED_WHILE_WAITING("the job was paused while it waited", Match.PREFIX),
 
+  /// The job's `fire_last` dropped a time that a pause had held.
+  SUPERSEDED_IN_PAUSE("the job was paused, and a later time took its place", Match.WHOLE),
+  /// A time that a pause had held was dropped, because a trigger has done its work.
+  TRIGGERED_INSTEAD("the job was paused, and a trigger took its place", Match.WHOLE),
   /// An execution was skipped, because its time was excluded after it was scheduled. The exclusion
   /// follows.
   EXCLUDED("excluded by ", Match.PREFIX),
@@ -77,7 +81,15 @@ public enum StoredReason {
 
   /// Returns whether a pause kept the execution from running.
   public boolean isPause() {
-    return this == DUE_DURING_PAUSE || this == PAUSED_WHILE_WAITING;
+    return this == DUE_DURING_PAUSE
+        || this == PAUSED_WHILE_WAITING
+        || this == SUPERSEDED_IN_PAUSE
+        || this == TRIGGERED_INSTEAD;
+  }
+
+  /// Returns whether a user has asked for the execution not to run.
+  public boolean isIntended() {
+    return this == EXCLUDED || (isPause() && this != SUPERSEDED_IN_PAUSE);
   }
 
   private boolean matches(String sentence) {

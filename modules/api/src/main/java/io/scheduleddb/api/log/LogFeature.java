@@ -195,7 +195,9 @@ public enum LogFeature {
 
   /// A lease that was granted ahead is released when it expires, unless it is known to have
   /// started.
-  EXPIRY_RELEASES_AHEAD(VERSION_2_0);
+  EXPIRY_RELEASES_AHEAD(VERSION_2_0),
+  /// The scheduled times that a job drops are reported, unless a later one starts soon.
+  DROPPED_TIMES(VERSION_2_0);
 
   private final int since;
 

@@ -3,6 +3,7 @@ package io.scheduleddb.api.schema;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.DroppedTimes;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.Stall;
@@ -30,6 +31,7 @@ public final class HealthCodec {
     out.maybeTime(10, record.failingSince());
     out.maybeTime(11, record.expiredAt());
     out.number(12, record.acknowledgedFailures());
+    out.maybeMessage(13, record.dropped(), HealthCodec::writeDropped);
     return out.toBytes();
   }
 
@@ -50,7 +52,19 @@ public final class HealthCodec {
         in.maybeTime(9),
         in.maybeTime(10),
         in.maybeTime(11),
-        in.small(12));
+        in.small(12),
+        in.maybeMessage(13, HealthCodec::readDropped));
+  }
+
+  private static void writeDropped(ProtoWriter out, DroppedTimes dropped) {
+    out.time(1, dropped.first());
+    out.number(2, dropped.count());
+    out.maybeTime(3, dropped.reportedAt());
+  }
+
+  private static DroppedTimes readDropped(ProtoReader reader) {
+    ProtoFields in = reader.fields();
+    return new DroppedTimes(in.time(1), in.small(2), in.maybeTime(3));
   }
 
   public static void writeStall(ProtoWriter out, Stall stall) {

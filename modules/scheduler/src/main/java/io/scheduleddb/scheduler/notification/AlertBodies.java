@@ -19,7 +19,7 @@ final class AlertBodies {
 
   private AlertBodies() {}
 
-  /// Builds an event of the Events API v2, without its routing key. The longest `dedup_key` has 233
+  /// Builds an event of the Events API v2, without its routing key. The longest `dedup_key` has 236
   /// characters, and PagerDuty allows 255.
   static JsonText pagerDuty(NotificationMessage message, NotificationOrigin origin) {
     Alert alert = message.alert();
@@ -36,7 +36,13 @@ final class AlertBodies {
         new JsonText()
             .with("summary", BoundedText.of(message.summary(), MAX_SUMMARY_BYTES))
             .with("source", origin.source())
-            .with("severity", alert.kind() == Alert.Kind.TEST ? "info" : "error")
+            .with(
+                "severity",
+                switch (alert.kind()) {
+                  case TEST -> "info";
+                  case MISSED -> "warning";
+                  case JOB, DIGEST -> "error";
+                })
             .with("timestamp", message.at())
             .with("component", job == null ? null : job.name())
             .with("group", message.namespace().value())
@@ -82,6 +88,7 @@ final class AlertBodies {
   private static String alertName(Alert.Kind kind) {
     return switch (kind) {
       case JOB -> "ScheduledDbJobFailed";
+      case MISSED -> "ScheduledDbJobMissed";
       case DIGEST -> "ScheduledDbManyJobsFailed";
       case TEST -> "ScheduledDbTestNotification";
     };

@@ -173,7 +173,7 @@ public record IncidentRules(
 
   private static int severity(Notification notification) {
     return switch (notification.kind()) {
-      case RECOVERED, ACKNOWLEDGED, CLOSED, COMPLETED, MERGED -> 0;
+      case RECOVERED, ACKNOWLEDGED, CLOSED, COMPLETED, MERGED, DROPPED -> 0;
       case OVERDUE, BACKLOG -> 1;
       case FAILED, MISSED -> 2;
       case PAUSED -> 3;

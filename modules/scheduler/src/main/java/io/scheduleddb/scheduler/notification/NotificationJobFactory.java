@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,9 +79,10 @@ public record NotificationJobFactory(
         notification.outcome() == null
             ? OpenState.at(job, notification.place().due(), progress)
             : null;
+    int missed = missedTimes(notification);
     NotificationText news =
         NotificationText.of(
-            notification, job, StepRecords.parentOf(reader.notes(), job), execution, open);
+            notification, job, StepRecords.parentOf(reader.notes(), job), execution, open, missed);
     NotificationText text =
         isReminder(notification, job) ? news.asReminder(notification.kind(), job) : news;
     NotificationMessage message =
@@ -93,9 +95,24 @@ public record NotificationJobFactory(
                 text.text(),
                 output(notification, execution),
                 now);
+    if (missed > 0) {
+      message.details().with("count", missed);
+    }
     boolean isOwn = owner(notification).equals(job.id().namespace());
     String signingSecret = isOwn ? job.spec().target().proof().secret() : null;
     return job(notification, message, text.title(), signingSecret, now);
+  }
+
+  /// Returns how many scheduled times the event `missed` stands for, or 0 for other events.
+  private int missedTimes(Notification notification) {
+    Notification.Place place = notification.place();
+    return switch (notification.kind()) {
+      case DROPPED -> notification.failures();
+      case MISSED ->
+          Objects.requireNonNullElse(
+              reader.notes().note(place.job(), place.due(), ExecutionNote.MISSED_TIMES), 1);
+      default -> 0;
+    };
   }
 
   /// Returns whether a notification repeats one that has arrived. Alerts keep their text, because a

@@ -50,6 +50,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
             : summary + ". Last output: " + ErrorLine.of(String.join("\n", output));
     NamespaceName namespace = job.id().namespace();
     boolean isBacklog = notification.kind() == Notification.Kind.BACKLOG;
+    boolean isDropped = notification.kind() == Notification.Kind.DROPPED;
     String event = isBacklog ? "digest" : notification.kind().text();
     Outcome outcome = notification.outcome();
     String link = origin.link(namespace, page(notification, job, execution));
@@ -66,7 +67,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
             .with("waiting_for", open == null ? null : open.waitingFor())
             .with(
                 isBacklog ? "count" : "consecutive_failures",
-                notification.failures() == 0 ? null : notification.failures());
+                notification.failures() == 0 || isDropped ? null : notification.failures());
     addExecution(execution, details);
     details
         .with("next_due", job.status() == JobStatus.PAUSED ? null : job.nextDue())
@@ -79,7 +80,10 @@ record NotificationMessageFactory(NotificationOrigin origin) {
         .with("from", isBacklog ? notification.place().due() : null)
         .with("link", link);
     Instant expiresAt = notification.kind().endsTrouble() ? null : expiry(job, now);
-    Alert alert = new Alert(Alert.Kind.JOB, job.id().value(), expiresAt);
+    Alert alert =
+        isDropped
+            ? new Alert(Alert.Kind.MISSED, job.id().value(), now.plus(SINGLE_ALERT))
+            : new Alert(Alert.Kind.JOB, job.id().value(), expiresAt);
     return new NotificationMessage(
         notification.jobName(),
         event,

@@ -32,12 +32,14 @@ record NotificationText(String title, String text) {
     }
   }
 
+  /// @param missed the number of scheduled times that the event `missed` stands for
   static NotificationText of(
       Notification notification,
       Job job,
       @Nullable ParentLink parent,
       @Nullable Execution execution,
-      @Nullable OpenState open) {
+      @Nullable OpenState open,
+      int missed) {
     String name = Objects.requireNonNullElse(job.spec().name(), job.id().name());
     String subject = name + inParentheses(child(parent), handler(job));
     int failures = notification.failures();
@@ -45,11 +47,11 @@ record NotificationText(String title, String text) {
       case FAILED ->
           new NotificationText(
               name + " failed", subject + " failed" + inARow(failures) + why(execution));
-      case MISSED ->
+      case MISSED, DROPPED ->
           new NotificationText(
               name + " was missed",
               subject
-                  + " was due at "
+                  + (missed > 1 ? " was due " + missed + " times from " : " was due at ")
                   + JsonText.MILLIS.format(notification.place().due())
                   + (job.spec().target() instanceof Target.Worker
                       ? " and didn't run"

@@ -90,11 +90,11 @@ public record ReplicatedPauseService(
 
   @Override
   public int endedTimes(Job job, List<Instant> wereOpen) {
-    return new DroppedTimes(commandClient.reader(), dueTimes).ended(job, wereOpen);
+    return new PauseForecaster(commandClient.reader(), dueTimes).ended(job, wereOpen);
   }
 
   @Override
   public int droppedTimes(Job job, int limit) {
-    return new DroppedTimes(commandClient.reader(), dueTimes).inPause(job, limit);
+    return new PauseForecaster(commandClient.reader(), dueTimes).inPause(job, limit);
   }
 }

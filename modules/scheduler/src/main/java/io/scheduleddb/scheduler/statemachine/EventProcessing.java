@@ -14,6 +14,7 @@ final class EventProcessing {
   private static final List<BiConsumer<ExecutionEvents.Ended, ApplyContext>> SUBSCRIBERS =
       List.of(
           RedeliveryPacing::ended,
+          DroppedTimeTransitions::ended,
           NotificationTransitions::ended,
           HealthTransitions::ended,
           DependencyTransitions::ended,
@@ -33,6 +34,7 @@ final class EventProcessing {
       SignalTransitions.passRaised(context);
       QueueTicketTransitions.removeEndedTickets(context);
     } while (!context.events().ended.isEmpty());
+    DroppedTimeTransitions.finishCommand(context);
   }
 
   /// Wakes the pollers and the lease timer after the last command of a log entry.

@@ -42,8 +42,8 @@ final class NotificationTransitions {
       return;
     }
     StoredReason reason = StoredReason.of(event.reason());
-    if (isExpectedMiss(job, outcome, reason, context)) {
-      if (reason != StoredReason.DUE_DURING_PAUSE) {
+    if (outcome == Outcome.MISSED && DroppedTimeTransitions.isExpectedMiss(job, reason, context)) {
+      if (!reason.isPause()) {
         HealthTransitions.overtaken(job, context);
       }
       return;
@@ -70,16 +70,6 @@ final class NotificationTransitions {
       case MISSED -> pending.add(Kind.MISSED, event.due(), outcome, 1);
       case SKIPPED, CANCELLED -> {}
     }
-  }
-
-  /// Returns whether a missed execution doesn't count as a failure: it was due during a pause, or a
-  /// newer execution is delivered instead.
-  private static boolean isExpectedMiss(
-      Job job, Outcome outcome, StoredReason reason, ApplyContext context) {
-    Instant next = job.nextDue();
-    return outcome == Outcome.MISSED
-        && (reason == StoredReason.DUE_DURING_PAUSE
-            || (next != null && !next.isAfter(context.now())));
   }
 
   /// Called when this execution's outcome has paused its job. The notification about the pause also

@@ -84,6 +84,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case BACKLOG -> 7;
                 case CLOSED -> 8;
                 case ACKNOWLEDGED -> 9;
+                case DROPPED -> 10;
               });
 
   static final EnumCodes<WriteBudget.Stage> BUDGET_STAGE =

@@ -13,7 +13,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,19 @@ public final class ExecutionEvents {
       return outcome == Outcome.FAILED && StoredReason.of(reason) == StoredReason.RETRIES_ENDED;
     }
   }
+
+  /// The scheduled times of one job that the command has dropped.
+  public static final class Drops {
+    public Instant first = Instant.MAX;
+    public Instant last = Instant.MIN;
+    public int count;
+
+    /// Whether the job's incident reports them, because the first counts as a failure.
+    public boolean isFailure;
+  }
+
+  /// The dropped times by job number, in a deterministic order.
+  public final Map<Long, Drops> dropped = new TreeMap<>();
 
   public final Deque<Ended> ended = new ArrayDeque<>();
 
@@ -74,6 +89,14 @@ public final class ExecutionEvents {
   public ExecutionEvents(List<BiConsumer<Ended, ApplyContext>> subscribers, int workUnits) {
     this.subscribers = subscribers;
     this.workUnits = workUnits;
+  }
+
+  /// Notes that a recurring job won't run for a scheduled time, although nobody has asked for that.
+  public void drop(long job, Instant due) {
+    Drops drops = dropped.computeIfAbsent(job, _ -> new Drops());
+    drops.first = due.isBefore(drops.first) ? due : drops.first;
+    drops.last = due.isAfter(drops.last) ? due : drops.last;
+    drops.count++;
   }
 
   /// Returns the earliest time that was passed to [#expiresAt], or [Instant#MAX].

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Counts the scheduled times of a job that don't run because of a pause.
-record DroppedTimes(JobStore.Reader reader, DueTimes dueTimes) {
+record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes) {
 
   /// Returns how many of these executions a pause has ended while they waited.
   int ended(Job job, List<Instant> dues) {
