@@ -92,7 +92,7 @@ final class Endpoints {
         Endpoint.delete("/jobs/{id}", JobWriteEndpoints::delete),
         Endpoint.post("/jobs/{id}/cancel", Set.of(), JobWriteEndpoints::cancel),
         Endpoint.post("/jobs/{id}/pause", Set.of(), JobControlEndpoints::pause),
-        Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume)
+        Endpoint.post("/jobs/{id}/resume", Set.of("dry_run"), JobControlEndpoints::resume)
             .that(RELEASES_WORK),
         Endpoint.post("/jobs/{id}/acknowledge", Set.of(), JobControlEndpoints::acknowledge)
             .that(RELEASES_WORK),

@@ -149,7 +149,32 @@ public record Job(
     return copy(it -> it.nextDue = nextDue);
   }
 
-  /// Returns the pause's misfire policy if `due` fell within a pause that has ended. Otherwise
+  /// Returns the policy for the scheduled times within the job's pause. A recurring job skips them
+  /// if it was created paused, or was paused before release 2.0.
+  public Misfire pausePolicy() {
+    if (pause != null && pause.followsJob()) {
+      return spec.policies().misfire();
+    }
+    Misfire chosen = pause == null ? null : pause.misfire();
+    return chosen != null ? chosen : spec.schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
+  }
+
+  /// Returns the pause that the job has once it is resumed.
+  ///
+  /// @param until the last scheduled time that the pause covers
+  /// @param misfire the policy of the resume, or null
+  public Pause endedPause(Instant until, @Nullable Misfire misfire) {
+    return misfire == null && pause != null && pause.followsJob()
+        ? pause.until(until)
+        : new Pause(until, misfire != null ? misfire : pausePolicy());
+  }
+
+  /// Returns whether `due` fell within a pause that has ended.
+  public boolean wasPausedAt(Instant due) {
+    return pause != null && status != JobStatus.PAUSED && pause.ends() && !due.isAfter(pause.until());
+  }
+
+  /// Returns the pause's own misfire policy if `due` fell within a pause that has ended. Otherwise
   /// returns null.
   public @Nullable Misfire missedAt(Instant due) {
     return pause == null || status == JobStatus.PAUSED || due.isAfter(pause.until())

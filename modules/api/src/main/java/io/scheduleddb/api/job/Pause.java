@@ -1,7 +1,7 @@
 package io.scheduleddb.api.job;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.schedule.Schedule;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -10,15 +10,29 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param until for a paused job, when it resumes automatically, or [#OPEN]; for a resumed job, the
 ///   end of the paused period (inclusive)
-/// @param misfire the policy for scheduled times in that period; null if the job is still paused
-///   and none was specified
-public record Pause(Instant until, @Nullable Misfire misfire) {
+/// @param misfire the policy that a user chose for the scheduled times in that period, or null
+/// @param followsJob whether the job's own policies apply instead, as after an outage
+public record Pause(Instant until, @Nullable Misfire misfire, boolean followsJob) {
   /// The `until` of a pause that lasts until a user resumes the job.
   public static final Instant OPEN = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// Returns the policy of a pause for which no request has specified one.
-  public static Misfire defaultPolicy(Schedule schedule) {
-    return schedule.recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
+  public Pause {
+    Invariant.check(misfire == null || !followsJob, "a pause has two policies", misfire);
+  }
+
+  /// Creates a pause that doesn't follow its job.
+  public Pause(Instant until, @Nullable Misfire misfire) {
+    this(until, misfire, false);
+  }
+
+  /// Returns a pause to which the job's own policies apply.
+  public static Pause followingJob(Instant until) {
+    return new Pause(until, null, true);
+  }
+
+  /// Returns a copy with another end.
+  public Pause until(Instant other) {
+    return new Pause(other, misfire, followsJob);
   }
 
   /// Returns whether the pause ends automatically.

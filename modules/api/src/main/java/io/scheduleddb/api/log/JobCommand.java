@@ -143,6 +143,11 @@ public sealed interface JobCommand extends Command {
       return new ReplaceJob(job, from, inFlight, due, missed, other, declaration);
     }
 
+    /// Returns a copy with other overdue times of the old schedule.
+    public ReplaceJob withOverdue(List<Instant> delivered, List<Instant> dropped) {
+      return new ReplaceJob(job, from, inFlight, delivered, dropped, key, declaration);
+    }
+
     /// Returns a copy with a different state of the declaration.
     public ReplaceJob withDeclaration(DeclarationState other) {
       return new ReplaceJob(job, from, inFlight, due, missed, key, other);

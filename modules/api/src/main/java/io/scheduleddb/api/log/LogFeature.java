@@ -197,7 +197,14 @@ public enum LogFeature {
   /// started.
   EXPIRY_RELEASES_AHEAD(VERSION_2_0),
   /// The scheduled times that a job drops are reported, unless a later one starts soon.
-  DROPPED_TIMES(VERSION_2_0);
+  DROPPED_TIMES(VERSION_2_0),
+  /// A pause holds waiting executions, and follows its job's misfire policy by default.
+  PAUSES_FOLLOW_JOB(VERSION_2_0),
+  /// A trigger and a scheduled time wait for each other, and under `fire_last`, a newer time takes
+  /// the place of one that hasn't started.
+  WAITING_TIMES(VERSION_2_0),
+  /// A one-time job has one pending execution, and its executions wait for each other.
+  ONE_PENDING_EXECUTION(VERSION_2_0);
 
   private final int since;
 

@@ -169,10 +169,6 @@ public interface JobService {
   /// Returns the job's health, or null if it has none.
   @Nullable JobHealth health(Job job);
 
-  /// Returns the scheduled time of the job's oldest open execution that is neither its next one nor
-  /// cancelled, or null. Reads the local store.
-  @Nullable Instant earlierExecution(Job job);
-
   /// Returns the jobs after job number `after`, in creation order.
   ResultPage<Job, Long> jobs(JobFilter filter, long after, int limit, Consistency consistency);
 

@@ -16,7 +16,7 @@ public interface PauseService {
   ///
   /// @param until when the job resumes automatically; null to wait for a user
   /// @param misfire the policy for scheduled times during the pause, unless the resume request
-  ///   overrides it; null for the default of [#resume]
+  ///   overrides it; null for the job's own
   /// @param holdsRetries whether the retries of its open executions wait for the resume too
   Job pause(
       JobId id,
@@ -26,34 +26,33 @@ public interface PauseService {
       @Nullable String reason,
       Precondition expected);
 
-  /// Pauses a job without holding its retries.
+  /// Pauses a job, and holds its retries.
   default Job pause(
       JobId id,
       @Nullable Instant until,
       @Nullable Misfire misfire,
       @Nullable String reason,
       Precondition expected) {
-    return pause(id, until, misfire, false, reason, expected);
+    return pause(id, until, misfire, true, reason, expected);
   }
 
   /// Resumes a paused job.
   ///
-  /// @param misfire the policy for scheduled times during the pause; null for the pause's policy.
-  ///   If the pause has no policy either, a recurring job records those times as missed, and a
-  ///   one-time job is delivered.
+  /// @param misfire the policy for scheduled times during the pause; null for the pause's policy
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
 
-  /// What a pause would do to a job's open executions.
-  ///
-  /// @param skipped the number of waiting executions that it would end
-  /// @param defersNext whether the next execution would be left to the policy of the pause
-  record Preview(int skipped, boolean defersNext) {}
-
   /// Throws the refusal that [#pause] would get for a job that the caller may read.
-  Preview previewPause(Job job);
+  void previewPause(Job job);
 
   /// Throws the refusal that [#resume] would get for a job that the caller may read.
   void previewResume(Job job);
+
+  /// What becomes of the scheduled times that a pause holds.
+  ///
+  /// @param running how many run at the resume
+  record Forecast(int running, int dropped) {
+    public static final Forecast NONE = new Forecast(0, 0);
+  }
 
   /// Returns the scheduled times of a job's first 1,000 open executions. Reads the local store.
   List<Instant> openTimes(Job job);
@@ -63,9 +62,8 @@ public interface PauseService {
   /// @param wereOpen the result of [#openTimes] before the pause
   int endedTimes(Job job, List<Instant> wereOpen);
 
-  /// Returns how many scheduled times within a pause its policy drops, up to `limit`. That is 0
-  /// while the pause has no end.
+  /// Predicts a resume of a paused job at `at`, from the local store. Counts up to about `limit`.
   ///
-  /// @param job the result of [#pause] or [#resume]
-  int droppedTimes(Job job, int limit);
+  /// @param misfire as in [#resume]
+  Forecast forecast(Job job, Instant at, @Nullable Misfire misfire, int limit);
 }

@@ -84,7 +84,8 @@ public final class DueEntryProcessor implements LeaderTask {
     this.context = context;
     this.slotReader = slotReader;
     this.calls = context.jobLocks().calls();
-    this.rules = new DispatchRules(context.reader(), context.dueTimes(), calls);
+    this.rules =
+        new DispatchRules(context.reader(), context.dueTimes(), calls, context.fence().log());
     this.tokens = new FenceTokens(context.fence().log(), context.commandSender());
     this.namespaces = new NamespaceLimiter(context.reader().namespaces());
     this.callLimiter = new CallLimiter(options, queues, namespaces);

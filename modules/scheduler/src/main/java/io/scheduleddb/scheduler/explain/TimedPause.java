@@ -22,9 +22,7 @@ record TimedPause(JobSpec spec, Instant next, Instant until, Misfire policy, Due
     if (job.status() != JobStatus.PAUSED || pause == null || !pause.ends() || next == null) {
       return null;
     }
-    Misfire policy =
-        Objects.requireNonNullElse(pause.misfire(), Pause.defaultPolicy(job.spec().schedule()));
-    return new TimedPause(job.spec(), next, pause.until(), policy, dueTimes);
+    return new TimedPause(job.spec(), next, pause.until(), job.pausePolicy(), dueTimes);
   }
 
   /// Returns whether a scheduled time is still to come, and isn't dropped by the pause.

@@ -16,9 +16,11 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -42,17 +44,20 @@ public final class DispatchRules {
   private final OverlapRules overlaps;
   private final OneTimeOverlapRules oneTimeOverlaps;
   private final InFlightCalls calls;
+  private final AppliedLog log;
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
   private Instant outageEnd = Instant.EPOCH;
 
-  public DispatchRules(JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
+  public DispatchRules(
+      JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
     this.reader = reader;
     this.calls = calls;
     this.dueTimes = dueTimes;
     this.misfires = new MisfireRules(dueTimes);
-    this.overlaps = new OverlapRules(reader, dueTimes, calls);
-    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, calls);
+    this.overlaps = new OverlapRules(reader, dueTimes, calls, log);
+    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, calls, log);
+    this.log = log;
   }
 
   /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so they
@@ -116,7 +121,7 @@ public final class DispatchRules {
     if (dropsProgress(decision, entry, job)) {
       decision = new DispatchDecision.Deliver();
     }
-    if (oneTimeOverlaps.applyTo(job)) {
+    if (oneTimeOverlaps.applyTo(entry, job)) {
       decision = oneTimeOverlaps.withoutOverlap(decision, entry, job, now);
     }
     if (decision instanceof DispatchDecision.Wait
@@ -151,7 +156,7 @@ public final class DispatchRules {
   private boolean isBacklog(SlotEntry entry, Job job) {
     return entry.at().isBefore(begun.minus(MisfireRules.GRACE))
         || entry.cause().origin().isRedeliveryOrBackfill()
-        || job.missedAt(entry.due()) != null;
+        || job.wasPausedAt(entry.due());
   }
 
   private DispatchDecision decide(
@@ -217,7 +222,7 @@ public final class DispatchRules {
       // An earlier leader may already have delivered this triggered execution. The overlap can
       // have arisen afterward, if the job was resumed and opened an execution with an earlier due
       // time. A dependent job can be unblocked out of order, too. So wait instead of skipping.
-      return oneTimeOverlaps.applyTo(job)
+      return oneTimeOverlaps.applyTo(entry, job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();
     }
@@ -303,7 +308,7 @@ public final class DispatchRules {
       return overlap(entry, job, now);
     }
     if (entry.cause().origin() == Origin.TRIGGERED
-        && !oneTimeOverlaps.applyTo(job)
+        && !oneTimeOverlaps.applyTo(entry, job)
         && !(overlaps.evaluate(entry, job, now) instanceof DispatchDecision.Deliver)) {
       // While this triggered execution was queued, the job was resumed and now has an open
       // execution with an earlier due time.
@@ -359,12 +364,23 @@ public final class DispatchRules {
     if (decision instanceof DispatchDecision.Skip) {
       return decision;
     }
+    if (scheduled
+        && job.wasPausedAt(entry.due())
+        && job.pausePolicy() == Misfire.FIRE_LAST
+        && log.has(LogFeature.PAUSES_FOLLOW_JOB)
+        && PauseRules.hasStandIn(job, entry.due(), reader)
+        && !wasTried(entry, job)) {
+      return DispatchDecision.Skip.one(
+          Outcome.MISSED,
+          StoredReason.TRIGGERED_INSTEAD.text(),
+          dueTimes.after(job, entry.due(), -1));
+    }
     DispatchDecision overlap = overlap(entry, job, now);
     return overlap instanceof DispatchDecision.Deliver ? decision : overlap;
   }
 
   private DispatchDecision overlap(SlotEntry entry, Job job, Instant now) {
-    return oneTimeOverlaps.applyTo(job)
+    return oneTimeOverlaps.applyTo(entry, job)
         ? oneTimeOverlaps.evaluate(entry, job, now)
         : overlaps.evaluate(entry, job, now);
   }
@@ -372,7 +388,7 @@ public final class DispatchRules {
   /// Returns the executions among `open` that must end if the decision for `entry` is
   /// [DispatchDecision.Replace].
   public Stream<SlotEntry> replacedBy(SlotEntry entry, Job job, OpenExecutions open) {
-    return oneTimeOverlaps.applyTo(job)
+    return oneTimeOverlaps.applyTo(entry, job)
         ? oneTimeOverlaps.replacedBy(entry, open)
         : open.regular().before(entry.due()).stream();
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.policy;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -21,15 +22,26 @@ import org.jspecify.annotations.Nullable;
 
 /// Looks up the executions of a recurring job that follow a given one.
 public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
-  /// Returns whether a later execution is due at `now` and is waiting for this one to end.
+  /// How many later executions [#areWaiting] reads.
+  private static final int MAX_EXAMINED = 100;
+
+  /// Returns whether a later execution is due at `now` and is waiting for this one to end. A trigger
+  /// counts only if it does the same work, so that a line of requests doesn't cut their retries
+  /// short.
   boolean areWaiting(SlotEntry entry, Instant now) {
     return OpenExecutions.of(reader, entry.job())
         .regular()
         .after(entry.due())
         .timedOr(PARKED)
         .stream()
-        .anyMatch(
-            other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)));
+        .limit(MAX_EXAMINED)
+        .filter(other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)))
+        .anyMatch(other ->
+            other.cause().origin() == Origin.SCHEDULED || !(hasPayload(entry) || hasPayload(other)));
+  }
+
+  private boolean hasPayload(SlotEntry entry) {
+    return reader.notes().payload(entry.job(), entry.due()) != null;
   }
 
   /// Returns the start time of the first execution after `now`, or null if there is none or the job

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.StoredReason;
@@ -62,6 +63,11 @@ public record MisfireRules(DueTimes dueTimes) {
         && isBacklog(Duration.between(job.spec().startOf(entry.due()), entry.at()))) {
       return recurring(entry, job, now, "it had already passed when it was scheduled");
     }
+    if (job.wasPausedAt(entry.due())) {
+      return recurring
+          ? recurring(entry, job, now, pauseReason(job).text())
+          : once(job, "it was due while the job was paused");
+    }
     // A scheduled time that had passed when the user set it isn't late because of the scheduler.
     Instant planned = job.spec().startOf(entry.due());
     boolean overload =
@@ -73,7 +79,20 @@ public record MisfireRules(DueTimes dueTimes) {
             job, overload ? StoredReason.OVERLOAD.text() : "later than the misfire policy allows");
   }
 
-  /// Decides, after a pause has ended, on the first execution that was due during the pause.
+  /// Returns the reason of the times that the policy of a recurring job's pause drops. Only those
+  /// that nobody has asked to drop are reported.
+  public static StoredReason pauseReason(Job job) {
+    Pause pause = job.pause();
+    return pause != null && pause.followsJob() && job.pausePolicy() != Misfire.SKIP
+        ? StoredReason.SUPERSEDED_IN_PAUSE
+        : StoredReason.DUE_DURING_PAUSE;
+  }
+
+  public static String tooOldReason(Job job) {
+    return "older than misfire_max_age " + job.spec().policies().misfireMaxAge();
+  }
+
+  /// Decides on the first execution that was due during a pause with a policy of its own.
   ///
   /// @param misfire the policy that the user chose for the executions of this pause
   public DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
@@ -103,7 +122,7 @@ public record MisfireRules(DueTimes dueTimes) {
   /// policy is applied to the remaining ones later.
   private DispatchDecision tooOld(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
-    String reason = "older than misfire_max_age " + policies.misfireMaxAge();
+    String reason = tooOldReason(job);
     DueTimes.Span span = dueTimes.span(job.spec(), entry.due(), now);
     List<Instant> old =
         span.dues().stream()

@@ -6,19 +6,22 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the overlap policies `queue` and `replace` to one-time jobs.
+/// Applies the overlap policies to one-time jobs.
 ///
 /// A one-time job has several open executions when it is replaced, triggered or redelivered before
 /// an execution has ended. The rules for recurring jobs don't fit: they drop executions on the
@@ -28,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Any number of executions of a one-time job can therefore wait. They are parked in the replicated
 /// state (`OneTimeOverlapTransitions`), where neither a failover nor a misfire policy can drop
-/// them. `skip`, the default, has no effect.
-public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls) {
+/// them. `skip`, the default, therefore acts like `queue`.
+public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, AppliedLog log) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
   static final Duration POLL = Duration.ofMillis(100);
 
@@ -37,7 +40,12 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls) {
   /// dispatcher isn't told when another execution begins to need that key.
   private static final Duration KEY_POLL = Duration.ofSeconds(1);
 
-  /// Returns whether `job` is a one-time job whose calls must not overlap.
+  /// Returns whether `job` is a one-time job with the policy `skip`.
+  public static boolean hasDefaultPolicy(Job job) {
+    return !job.spec().schedule().recurring() && job.spec().policies().overlap() == Overlap.SKIP;
+  }
+
+  /// Returns whether `job` is a one-time job whose calls must not overlap in any log format.
   public static boolean isExclusive(Job job) {
     Overlap overlap = job.spec().policies().overlap();
     return !job.spec().schedule().recurring()
@@ -53,9 +61,13 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls) {
         .regular().stream().filter(other -> !other.due().equals(entry.due()));
   }
 
-  /// Returns whether these rules apply to `job`.
-  boolean applyTo(Job job) {
-    return isExclusive(job);
+  /// Returns whether these rules apply to an entry. Most jobs have never changed, and so have no
+  /// other execution to look for.
+  boolean applyTo(SlotEntry entry, Job job) {
+    return isExclusive(job)
+        || (hasDefaultPolicy(job)
+            && (job.revision() > 1 || !entry.cause().equals(Cause.SCHEDULE))
+            && log.has(LogFeature.ONE_PENDING_EXECUTION));
   }
 
   /// Decides on the first attempt of an execution that is due.
@@ -70,7 +82,8 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls) {
     if (overlap == Overlap.REPLACE && replacedBy(entry, open).findAny().isPresent()) {
       return new DispatchDecision.Replace(OverlapRules.replacedBy(entry.due()));
     }
-    if (overlap == Overlap.SKIP && isBlocked(entry, job, open.regular(), now)) {
+    if (entry.cause().requestedOverlap() == Overlap.SKIP
+        && isBlocked(entry, job, open.regular(), now)) {
       return DispatchDecision.Skip.one(Outcome.SKIPPED, OverlapRules.STILL_OPEN, null);
     }
     return isBlocked(entry, job, open, now)

@@ -14,9 +14,11 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,20 +33,24 @@ import java.util.Optional;
 /// and run oldest first. Scheduled executions ignore them, so a backfill never causes a scheduled
 /// execution to be skipped.
 ///
+/// # Triggers
+///
+/// A triggered execution waits for the earlier ones, and a scheduled time waits for triggered ones,
+/// so that neither drops the other.
+///
 /// # Long backoffs
 ///
 /// Under [RetryPolicy#stopsAtNextExecution], an execution that has used its first few attempts and
-/// is waiting for a retry doesn't block other executions. It ends when another execution is due,
-/// whether scheduled or triggered.
+/// is waiting for a retry doesn't block other executions. It ends when a scheduled time is due, or
+/// a trigger with the same payload.
 ///
 /// # Backlog
 ///
-/// After an outage, many executions are due at once. Under `fire_all`, each waits for the previous
-/// one instead of being skipped, queued or replaced. Which executions count as backlog depends on
-/// the overlap policy. Under `replace`, only misfires count, so a call that hangs across a failover
-/// is still replaced. Under the other overlap policies, an execution counts as backlog if the
-/// scheduler evaluates it more than a second late. Executions that were due during a pause wait in
-/// the same way.
+/// Under `fire_all`, a job's own times wait for each other instead of being skipped or queued. That
+/// needs no storage, because the job doesn't advance meanwhile. A dependent job has that policy by
+/// default, so its runs wait only if they are backlog, or if the earlier one hasn't started. Under
+/// `replace`, only misfires wait, so a call that hangs across a failover is still replaced.
+/// Executions that were due during a pause wait under any misfire policy.
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier execution was still open";
 
@@ -61,8 +67,10 @@ public final class OverlapRules {
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
   private final InFlightCalls calls;
+  private final AppliedLog log;
 
-  OverlapRules(JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls) {
+  OverlapRules(JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
+    this.log = log;
     this.reader = reader;
     this.dueTimes = dueTimes;
     this.calls = calls;
@@ -83,7 +91,8 @@ public final class OverlapRules {
           : new DispatchDecision.Deliver();
     }
     if (job.spec().schedule() instanceof Schedule.After
-        || entry.cause().overlap() == Overlap.QUEUE) {
+        || entry.cause().overlap() == Overlap.QUEUE
+        || (entry.cause().origin() == Origin.SCHEDULED && job.wasPausedAt(entry.due()))) {
       if (calls.isInFlight(job.id(), entry.due())) {
         // This attempt repeats a call whose delegate was lost. Earlier executions that were
         // unparked in the meantime wait for that call, so waiting for them would be a deadlock.
@@ -107,7 +116,7 @@ public final class OverlapRules {
       return new DispatchDecision.Deliver();
     }
     return job.spec().policies().misfire() == Misfire.FIRE_ALL
-            || job.missedAt(entry.due()) != null
+            || job.wasPausedAt(entry.due())
             || overlapsAfterHold(entry, job)
         ? new DispatchDecision.Wait()
         : DispatchDecision.Skip.one(
@@ -187,17 +196,21 @@ public final class OverlapRules {
     if (job.spec().retry().stopsAtNextExecution() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
-    // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
-    // doesn't keep the job from advancing.
-    boolean waits = waitsInMemory(entry, job);
-    boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
-    boolean paused =
-        entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
-    if (waits
-        || paused
+    // A trigger waits in memory instead of being parked, because its waiting doesn't keep the job
+    // from advancing.
+    boolean isScheduled = entry.cause().origin() == Origin.SCHEDULED;
+    Misfire misfire = job.spec().policies().misfire();
+    if (waitsInMemory(entry, job)
+        || (isScheduled && job.wasPausedAt(entry.due()))
         || overlapsAfterHold(entry, job)
-        || (all && (isBacklog(entry, job, overlap, now) || awaitsWorker(entry, job)))) {
+        || (misfire == Misfire.FIRE_ALL
+            && (isBacklog(entry, job, overlap, now) || keepsOrder(entry, job, overlap)))) {
       return new DispatchDecision.Wait();
+    }
+    if (isScheduled && overlap == Overlap.SKIP && mayWait(entry, misfire)) {
+      return new DispatchDecision.Defer(
+          "an earlier execution " + describeEarlier(entry, job),
+          dueTimes.after(job, entry.due(), 0));
     }
     return switch (overlap) {
       case SKIP ->
@@ -233,7 +246,13 @@ public final class OverlapRules {
         entry.isFirst() && reader.hasOpenExecutionBefore(entry.job(), entry.due())
             ? reader.job(entry.job())
             : null;
-    return job != null && waitsInMemory(entry, job);
+    return job != null
+        && (waitsInMemory(entry, job)
+            || (job.spec().schedule().recurring()
+                && entry.cause().origin() == Origin.SCHEDULED
+                && job.spec().policies().overlap() != Overlap.ALLOW
+                && (job.spec().policies().misfire() == Misfire.FIRE_ALL
+                    || job.wasPausedAt(entry.due()))));
   }
 
   /// Returns whether every earlier open execution is only waiting for a later retry, possibly hours
@@ -241,6 +260,10 @@ public final class OverlapRules {
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
     // Under `queue`, nothing else would deliver the payload of a trigger.
     boolean queues = entry.cause().overlapOr(job.spec().policies().overlap()) == Overlap.QUEUE;
+    if (queues && reader.notes().payload(entry.job(), entry.due()) != null) {
+      // It is other work, so it can't stand in for an earlier execution.
+      return false;
+    }
     return earlier(entry).regular().stream()
         .allMatch(open ->
             isInLongBackoff(open, now)
@@ -262,10 +285,25 @@ public final class OverlapRules {
     return RetryBudget.countedAttempt(reader.notes(), entry) > RetryPolicy.SHORT.maxAttempts();
   }
 
-  /// Returns whether earlier executions wait for a worker whose absence counts as an outage.
-  private boolean awaitsWorker(SlotEntry entry, Job job) {
-    return job.spec().policies().workerAbsence() == Policies.WorkerAbsence.MISFIRE
-        && !earlier(entry).regular().in(QUEUED).isEmpty();
+  /// Returns whether `fire_all` makes a scheduled time wait although it is on time.
+  private boolean keepsOrder(SlotEntry entry, Job job, Overlap overlap) {
+    return entry.cause().origin() == Origin.SCHEDULED
+        && overlap != Overlap.REPLACE
+        && (job.spec().schedule().hasInstants()
+            || earlier(entry).regular().in(QUEUED).stream().anyMatch(SlotEntry::isFirst));
+  }
+
+  /// Returns whether the state machine may keep a scheduled time despite `skip`, because the earlier
+  /// executions were triggered, or the oldest scheduled one may not have started.
+  private boolean mayWait(SlotEntry entry, Misfire misfire) {
+    return log.has(LogFeature.WAITING_TIMES)
+        && earlier(entry).regular().stream()
+            .filter(open -> open.cause().origin() == Origin.SCHEDULED)
+            .limit(1)
+            .allMatch(open ->
+                misfire == Misfire.FIRE_LAST
+                    && open.isFirst()
+                    && (open.state() == QUEUED || open.state() == PARKED));
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {
@@ -295,7 +333,7 @@ public final class OverlapRules {
         && job.status() != JobStatus.PAUSED
         && newest != null
         && entry.due().isBefore(newest)
-        && job.missedAt(newest) == null
+        && !job.wasPausedAt(newest)
         && !newest.isAfter(nominal)
         && (inLongBackoff || !MisfireRules.isBacklog(Duration.between(newest, nominal)));
   }

@@ -1,14 +1,43 @@
 package io.scheduleddb.scheduler.policy;
 
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoteStore;
+import io.scheduleddb.api.store.OpenExecutions;
+import java.time.Instant;
+import java.util.stream.Stream;
 
-/// Decides what a pause means for an execution that has kept its start time.
+/// Decides what a pause means for an execution that has a start time.
 public final class PauseRules {
+  /// How many of a job's newest executions [#hasStandIn] reads.
+  private static final int MAX_EXAMINED = 100;
+
   private PauseRules() {}
+
+  /// Returns whether a trigger during a recurring job's pause does the work of the time `due`: it is
+  /// later, has no payload of its own, and has succeeded or still can.
+  public static boolean hasStandIn(Job job, Instant due, JobStore.Reader reader) {
+    if (!job.spec().schedule().recurring()) {
+      return false;
+    }
+    Stream<Instant> open =
+        OpenExecutions.of(reader, job.number()).regular().after(due).stream()
+            .limit(MAX_EXAMINED)
+            .map(SlotEntry::due);
+    Stream<Instant> completed =
+        reader.executions(job.number(), null, MAX_EXAMINED).stream()
+            .filter(each -> each.due().isAfter(due) && each.outcome() == Outcome.COMPLETED)
+            .map(Execution::due);
+    return Stream.concat(open, completed)
+        .anyMatch(each ->
+            reader.notes().note(job.number(), each, ExecutionNote.IGNORES_PAUSE) != null
+                && reader.notes().payload(job.number(), each) == null);
+  }
 
   /// Returns whether its call must not start, although an earlier call of the attempt may have.
   public static boolean stops(Job job, SlotEntry entry, NoteStore.Reader notes) {

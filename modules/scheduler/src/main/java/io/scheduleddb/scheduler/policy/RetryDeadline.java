@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.RetryPolicy;
@@ -48,15 +49,16 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
 
   /// Returns when `max_age` ends, or null. Backfills and redeliveries are exempt, because the age
   /// is measured from the scheduled time, which for them is already long past. After a suspension,
-  /// the age is measured from its end.
+  /// the age is measured from its end, and for a retry that was moved, from its new time.
   public static @Nullable Instant endOfMaxAge(
       RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
     if (policy.maxAge() == null || entry.cause().origin().isRedeliveryOrBackfill()) {
       return null;
     }
     Instant resumed = StepRecords.stateOf(notes, entry).resumedAt;
-    return (resumed != null && resumed.isAfter(entry.due()) ? resumed : entry.due())
-        .plus(policy.maxAge());
+    Instant moved = notes.note(entry.job(), entry.due(), ExecutionNote.MOVED_TO);
+    Instant due = moved != null && moved.isAfter(entry.due()) ? moved : entry.due();
+    return (resumed != null && resumed.isAfter(due) ? resumed : due).plus(policy.maxAge());
   }
 
   /// Returns the end of the first failed attempt since the last redelivery, progress or suspension.

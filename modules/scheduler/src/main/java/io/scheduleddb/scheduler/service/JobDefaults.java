@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -49,8 +48,6 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
       // The field has no effect here. It isn't rejected, because clients send it back from
       // responses.
       all.set(JobSchema.TRIGGERED_RUNS, null);
-    } else if (requested != null) {
-      all.complete(JobSchema.TRIGGERED_RUNS, () -> Policies.TriggeredRuns.SKIP);
     }
   }
 

@@ -2,20 +2,26 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.StoredReason;
+import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// Counts the scheduled times of a job that don't run because of a pause.
-record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes) {
+/// Counts the scheduled times that a pause holds, by whether they run.
+record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes, CommandChecks checks) {
 
   /// Returns how many of these executions a pause has ended while they waited.
   int ended(Job job, List<Instant> dues) {
@@ -29,36 +35,46 @@ record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes) {
             .count();
   }
 
-  /// Returns how many times within the job's pause its policy drops, up to `limit`. That is 0 while
-  /// the pause has no end.
-  int inPause(Job job, int limit) {
-    Pause pause = job.pause();
-    if (pause == null || !pause.ends()) {
-      return 0;
+  /// See [PauseService#forecast].
+  PauseService.Forecast forecast(Job job, Instant at, @Nullable Misfire misfire, int limit) {
+    Pause ended = job.endedPause(at.minus(job.spec().offset()), misfire);
+    Misfire policy = job.with(ended).pausePolicy();
+    CommandChecks.Held held = checks.resume(job, ended);
+    List<Instant> all = times(job, ended.until(), limit);
+    List<Instant> fresh =
+        all.stream()
+            .filter(due ->
+                !ended.followsJob()
+                    || !MisfireRules.isTooOld(
+                        job.spec().policies(), Duration.between(due, ended.until())))
+            .toList();
+    List<Instant> running = new ArrayList<>(held.kept());
+    running.addAll(
+        switch (policy) {
+          case FIRE_ALL -> fresh;
+          case FIRE_LAST -> fresh.subList(Math.max(0, fresh.size() - 1), fresh.size());
+          case SKIP -> List.of();
+        });
+    int total = held.kept().size() + held.dropped() + all.size();
+    if (policy == Misfire.FIRE_LAST && all.size() < limit) {
+      running.removeIf(due -> PauseRules.hasStandIn(job, due, reader));
     }
-    Misfire policy =
-        Objects.requireNonNullElse(pause.misfire(), Pause.defaultPolicy(job.spec().schedule()));
-    return switch (policy) {
-      case FIRE_ALL -> 0;
-      case FIRE_LAST -> Math.max(0, count(job, pause, limit + 1) - 1);
-      case SKIP -> count(job, pause, limit);
-    };
+    long max = job.spec().bounds().maxOccurrences();
+    long room = max == 0 ? total : held.kept().size() + Math.max(0, max - job.executions() + 1);
+    return new PauseService.Forecast((int) Math.min(room, running.size()), total - running.size());
   }
 
-  private int count(Job job, Pause pause, int limit) {
-    // The resume subtracts the job's offset. Until then, the next execution may still be running.
-    boolean isPaused = job.status() == JobStatus.PAUSED;
-    Instant until = isPaused ? pause.until().minus(job.spec().offset()) : pause.until();
-    Instant due = job.nextDue();
-    boolean hasStarted =
-        isPaused && due != null && reader.openExecutions().entry(job.number(), due) != null;
+  /// Returns the job's times up to `until` that have no entry.
+  private List<Instant> times(Job job, Instant until, int limit) {
+    List<Instant> times = new ArrayList<>();
     DueSource.Search search = dueTimes.search(job.spec());
-    int count = hasStarted ? -1 : 0;
-    while (due != null && !due.isAfter(until) && count < limit) {
-      count++;
+    for (Instant due = job.nextDue(); due != null && !due.isAfter(until) && times.size() < limit; ) {
       Instant last = due;
+      if (!due.equals(job.nextDue()) || reader.openExecutions().entry(job.number(), due) == null) {
+        times.add(due);
+      }
       due = job.spec().schedule().recurring() ? UnknownZones.known(() -> search.next(last)) : null;
     }
-    return Math.max(0, count);
+    return times;
   }
 }

@@ -5,19 +5,47 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Records the executions that a paused job has missed so far, before the job is cancelled or gets
-/// a new schedule.
-record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
+/// Settles the times that a pause has held so far, before the job is cancelled or gets a new
+/// schedule.
+record PauseSettler(CommandClient commandClient, DueTimes dueTimes, CommandChecks checks) {
   /// The maximum number of commands per request. Each covers up to 1,000 instants.
   private static final int MAX_COMMANDS = 200;
+
+  /// Returns a replacement with the times that the job's pause has held, or null if they must be
+  /// recorded as missed instead. Under `fire_last`, that applies if they don't fit into one command.
+  JobCommand.@Nullable ReplaceJob withHeldTimes(JobCommand.ReplaceJob replace, Job job) {
+    Instant first = job.nextDue();
+    if (first == null || first.isAfter(replace.from()) || !checks.keepsHeldTimes(job)) {
+      return null;
+    }
+    List<Instant> all = dueTimes.span(job.spec(), first, replace.from()).dues();
+    boolean keepsAll = job.pausePolicy() == Misfire.FIRE_ALL;
+    if (all.size() == DueTimes.MAX_AT_ONCE) {
+      if (keepsAll) {
+        throw new ProblemException(
+            Problem.Kind.CONFLICT,
+            "the pause of job \"%s\" holds at least %d scheduled times, which is too many to keep under a new schedule; resume the job first"
+                .formatted(job.id(), all.size()));
+      }
+      return null;
+    }
+    long max = job.spec().bounds().maxOccurrences();
+    int room = max == 0 ? all.size() : Math.clamp(max - job.executions() + 1, 1, all.size());
+    return keepsAll
+        ? replace.withOverdue(all.subList(0, room), List.of())
+        : replace.withOverdue(List.of(all.getLast()), all.subList(0, all.size() - 1));
+  }
 
   /// Records the missed executions up to `until`.
   ///

@@ -111,12 +111,16 @@ record ReplaceCommandFactory(
 
   /// Returns the debounced form of a request that has a `delay` but no `max_delay`, or null if it
   /// has none. Under the overlap policy `queue`, any number of such requests during one execution
-  /// cause only one more.
+  /// cause only one more. So do those with a zero delay under `skip`, which must not send a waiting
+  /// execution to the back of its queue.
   static JobCommand.@Nullable ReplaceJob debounced(JobDraft draft, JobCommand.ReplaceJob replace) {
-    if (draft.get(JobSchema.DELAY) == null
+    Duration delay = draft.get(JobSchema.DELAY);
+    Policies.Overlap overlap = replace.job().spec().policies().overlap();
+    if (delay == null
         || draft.get(JobSchema.AFTER) != null
         || draft.get(JobSchema.MAX_DELAY) != null
-        || replace.job().spec().policies().overlap() != Policies.Overlap.QUEUE) {
+        || !(overlap == Policies.Overlap.QUEUE
+            || (overlap == Policies.Overlap.SKIP && delay.isZero()))) {
       return null;
     }
     Schedule.Debounce unlimited = new Schedule.Debounce(replace.from(), null);

@@ -100,7 +100,7 @@ public final class ReplicatedJobService implements JobService {
     this.capacity = capacity;
     this.creator = new JobCreator(capacity, clock);
     this.dueTimes = dueTimes;
-    this.pauseSettler = new PauseSettler(commandClient, dueTimes);
+    this.pauseSettler = new PauseSettler(commandClient, dueTimes, checks);
     this.calls = calls;
     this.clock = clock;
     this.admission = admission;
@@ -333,7 +333,9 @@ public final class ReplicatedJobService implements JobService {
     JobCommand.ReplaceJob replace = replacement(draft, stored, replacementTime(id, draft));
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     List<Instant> missed =
-        stored == null || replace.job().spec().isDueAs(stored.spec())
+        stored == null
+                || replace.job().spec().isDueAs(stored.spec())
+                || pauseSettler.withHeldTimes(replace, stored) != null
             ? List.of()
             : pauseSettler.preview(stored, replace.from());
     JobCommand.ReplaceJob request = (debounced == null ? replace : debounced).withKey(key);
@@ -423,7 +425,12 @@ public final class ReplicatedJobService implements JobService {
                 || (stored.isDeclarationMarker() && !replace.job().spec().isDueAs(stored.spec())));
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
-      pauseSettler.settle(replace.id(), pinned, from);
+      JobCommand.ReplaceJob holding = pauseSettler.withHeldTimes(replace, stored);
+      if (holding == null) {
+        pauseSettler.settle(replace.id(), pinned, from);
+      } else {
+        replace = holding;
+      }
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     return submit(
@@ -702,10 +709,5 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public @Nullable PendingRetry pendingRetry(Job job) {
     return PendingRetries.of(job, reader);
-  }
-
-  @Override
-  public @Nullable Instant earlierExecution(Job job) {
-    return EarlierExecutions.oldest(job, reader);
   }
 }

@@ -71,8 +71,8 @@ public record ReplicatedPauseService(
   }
 
   @Override
-  public Preview previewPause(Job job) {
-    return checks.pause(job, DueTimes.MAX_AT_ONCE);
+  public void previewPause(Job job) {
+    checks.pause(job);
   }
 
   @Override
@@ -90,11 +90,12 @@ public record ReplicatedPauseService(
 
   @Override
   public int endedTimes(Job job, List<Instant> wereOpen) {
-    return new PauseForecaster(commandClient.reader(), dueTimes).ended(job, wereOpen);
+    return new PauseForecaster(commandClient.reader(), dueTimes, checks).ended(job, wereOpen);
   }
 
   @Override
-  public int droppedTimes(Job job, int limit) {
-    return new PauseForecaster(commandClient.reader(), dueTimes).inPause(job, limit);
+  public Forecast forecast(Job job, Instant at, @Nullable Misfire misfire, int limit) {
+    return new PauseForecaster(commandClient.reader(), dueTimes, checks)
+        .forecast(job, at, misfire, limit);
   }
 }

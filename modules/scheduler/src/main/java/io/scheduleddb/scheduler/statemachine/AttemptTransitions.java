@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
@@ -75,10 +76,11 @@ final class AttemptTransitions {
   private static void applyAndPause(
       Job before, SlotEntry ended, Verdict verdict, String reason, ApplyContext context) {
     boolean isLegacy = !context.has(LogFeature.EXECUTION_PHASES);
+    Pause pause = HeldTimes.pause(before, null, context);
     if (isLegacy) {
       LegacyPauses.beforeFailure(before, context);
     } else if (canPause(before)) {
-      PausedExecutions.suspend(before, null, ended, context);
+      PausedExecutions.suspend(before.with(pause), null, ended, context);
     }
     apply(before, ended, verdict, context);
     Job job = context.writer().job(ended.job());
@@ -86,13 +88,16 @@ final class AttemptTransitions {
       return;
     }
     Job after =
-        job.moved(JobStatus.PAUSED, job.nextDue(), context.now()).because(reason).with(null);
+        job.moved(JobStatus.PAUSED, job.nextDue(), context.now()).because(reason).with(pause);
     context.writer().update(job, after);
     if (isLegacy) {
       LegacyPauses.afterFailure(job, context);
       LegacyPauses.paused(after, context);
     } else {
       PausedExecutions.suspend(after, null, ended, context);
+      if (pause != null) {
+        HeldRetries.begin(after, null, context);
+      }
     }
     NotificationTransitions.paused(after, ended.due(), context);
     context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));

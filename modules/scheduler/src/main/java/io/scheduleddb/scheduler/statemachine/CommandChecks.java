@@ -4,16 +4,17 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
-import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
@@ -25,6 +26,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,14 +124,28 @@ public final class CommandChecks {
     accepted(ReplacementRules.earlyReply(replace, stored, context()));
   }
 
-  /// Returns what a pause would do to the job's first `limit` open executions.
-  public PauseService.Preview pause(Job job, int limit) {
+  public void pause(Job job) {
+    accepted(PauseTransitions.pauseRefusal(job, context()));
+  }
+
+  /// The scheduled executions that a pause holds.
+  ///
+  /// @param kept those that the resume delivers
+  public record Held(List<Instant> kept, int dropped) {}
+
+  /// @param ended the job's pause after the resume
+  public Held resume(Job job, Pause ended) {
     ReadContext context = context();
-    accepted(PauseTransitions.pauseRefusal(job, context));
-    var pause =
-        (PauseCommand.PauseJob)
-            jobLocks.withInFlight(new PauseCommand.PauseJob(job.id(), null, List.of(), null));
-    return PausedExecutions.preview(job, pause.inFlight(), limit, context);
+    List<SlotEntry> held = HeldTimes.of(job, context);
+    Set<SlotEntry> dropped = HeldTimes.dropped(job, held, ended, context).keySet();
+    return new Held(
+        held.stream().filter(entry -> !dropped.contains(entry)).map(SlotEntry::due).toList(),
+        dropped.size());
+  }
+
+  /// Returns whether the times of a paused job outlast a new schedule.
+  public boolean keepsHeldTimes(Job job) {
+    return job.status() == JobStatus.PAUSED && HeldTimes.areKept(job, context());
   }
 
   public void cancel(Job job) {

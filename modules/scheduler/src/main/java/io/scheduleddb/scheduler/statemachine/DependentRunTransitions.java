@@ -293,16 +293,21 @@ final class DependentRunTransitions {
               : unblocked.as(JobStatus.PENDING));
     }
     boolean paused = job.status() == JobStatus.PAUSED;
+    boolean hasExpired = paused && PauseTransitions.hasExpired(job, context);
     Cause cause =
         origin.isRedeliveryOrBackfill()
             ? new Cause(origin, null, lastAttempt(due), null)
             : RunBacklog.unblocked(job, run, signaled, context);
+    if (hasExpired && cause.equals(Cause.SCHEDULE) && context.pausesFollowJobs()) {
+      // The pause doesn't cover this run, so its policy mustn't drop it.
+      cause = Cause.DEFERRED;
+    }
     if (uncertain) {
       context.executions().pass(job.number(), due, Outcome.UNKNOWN, RESTORED);
     } else if (origin.isRedeliveryOrBackfill() && (paused || after.delay().isZero())) {
       context.executions().open(job, due, cause, ExecutionState.Untimed.PARKED);
       RedeliveryPacing.fill(job, context);
-    } else if (paused && !PauseTransitions.hasExpired(job, context)) {
+    } else if (paused && !hasExpired && !HeldTimes.areKept(job, context)) {
       context
           .executions()
           .pass(job.number(), due, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());

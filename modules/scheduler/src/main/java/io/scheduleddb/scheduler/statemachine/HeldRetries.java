@@ -13,22 +13,23 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// What a pause with `hold_retries` does to the executions that have started.
+/// What a pause does to the executions that have started, unless it has `hold_retries: false`.
 ///
 /// Each gets the note [ExecutionNote#RETRIES_HELD_AFTER] until the job is resumed. A retry that is
 /// waiting is held at once, and that of a running attempt when the attempt fails. A retry whose
 /// call may be in flight keeps its start time. If that call is never recorded, the dispatcher
 /// passes it to [PausedExecutions#stop].
 ///
-/// Nothing here needs a `LogFeature`, because only a command of format 21 sets the note.
+/// Nothing here needs a `LogFeature`, because only format 21 and later set the note.
 final class HeldRetries {
 
   private HeldRetries() {}
 
   /// Holds the retries of a job, after [PausedExecutions#suspend] has set its other executions
   /// aside.
-  static void begin(Job job, List<Instant> inFlight, ApplyContext context) {
+  static void begin(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
     for (SlotEntry entry : context.open(job.number()).timedOr(QUEUED, LEASED).stream().toList()) {
       context.putNote(entry, ExecutionNote.RETRIES_HELD_AFTER, 0);
       context.putNote(entry, ExecutionNote.RETRY_WAS_HELD, true);

@@ -69,18 +69,20 @@ record KeptExecutions(Job job, JobCommand.ReplaceJob replace, ReadContext contex
         && UncertainCalls.isStoppable(entry, phase(entry), context);
   }
 
-  /// Returns whether the request moves a one-time job's execution into the future, as opposed to
-  /// asking for another execution.
+  /// Returns whether the request moves a one-time job's execution, as opposed to asking for
+  /// another one.
   boolean postpones(Instant execution) {
     JobSpec spec = replace.job().spec();
-    boolean isFuture =
+    Overlap overlap = spec.policies().overlap();
+    boolean moves =
         spec.schedule() instanceof Schedule.Once(var due, var debounce)
-            ? debounce == null && due.isAfter(replace.from())
+            ? debounce == null
+                && (due.isAfter(replace.from())
+                    || (overlap == Overlap.SKIP && context.keepsOnePendingExecution()))
             : spec.schedule() instanceof Schedule.After after
                 && !after.recurring()
                 && after.delay().isPositive();
-    Overlap overlap = spec.policies().overlap();
-    return isFuture
+    return moves
         && !job.spec().schedule().recurring()
         && execution.equals(job.nextDue())
         && overlap != Overlap.ALLOW

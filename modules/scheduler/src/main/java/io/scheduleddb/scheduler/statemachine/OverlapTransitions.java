@@ -45,6 +45,12 @@ final class OverlapTransitions {
       OneTimeOverlapTransitions.defer(job, entry, context);
       return new Reply.Done();
     }
+    if (job.spec().schedule().recurring()
+        && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+        && context.keepsWaitingTimes()) {
+      WaitingTimes.defer(job, entry, defer, context);
+      return new Reply.Done();
+    }
     Job moved = ExecutionTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     OpenExecutions earlier = context.open(entry.job()).regular().before(entry.due());
     if (earlier.isEmpty()

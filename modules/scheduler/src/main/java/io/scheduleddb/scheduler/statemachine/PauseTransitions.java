@@ -7,7 +7,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.PauseCommand;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A paused job keeps its next due time, but that execution has no entry. Resuming the job stores
 /// the entry again. The dispatcher then applies `MisfireRules` to that execution and to all that
-/// became due during the pause, as it does after an outage, but with the policy that the user chose
+/// became due during the pause, as it does after an outage, unless the user has chosen another policy
 /// for the pause. Every execution thus gets an outcome, up to 1,000 per log entry, and the resume
 /// command doesn't have to list them.
 final class PauseTransitions {
@@ -49,10 +48,11 @@ final class PauseTransitions {
     boolean wasRunning = job.status() != JobStatus.PAUSED;
 
     boolean isLegacy = !context.has(LogFeature.EXECUTION_PHASES);
+    Pause next = HeldTimes.pause(job, pause.pause(), context);
     if (wasRunning && isLegacy) {
       LegacyPauses.suspend(job, pause.inFlight(), context);
     } else if (!isLegacy) {
-      PausedExecutions.suspend(job, pause.inFlight(), null, context);
+      PausedExecutions.suspend(job.with(next), pause.inFlight(), null, context);
       if (!UnknownZones.isAutomatic(pause)) {
         PausedWaits.hold(job, context);
       }
@@ -61,7 +61,7 @@ final class PauseTransitions {
       }
     }
     HealthRecord health = job.healthRecord().restarted();
-    if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
+    if (!wasRunning && Objects.equals(job.pause(), next)) {
       // A job that the server has paused counts as stalled. A user's pause shows that the stop is
       // intended, so it clears the stall.
       boolean isAcknowledged =
@@ -74,7 +74,7 @@ final class PauseTransitions {
     Job after =
         job.moved(JobStatus.PAUSED, job.nextDue(), context.now())
             .because(pause.reason())
-            .with(pause.pause())
+            .with(next)
             .withHealth(health);
     context.writer().update(job, after);
     if (UnknownZones.isAutomatic(pause)
@@ -110,19 +110,23 @@ final class PauseTransitions {
     if (job.status() != JobStatus.PAUSED || other) {
       return new Reply.Changed(job);
     }
-    // The pause may have skipped the execution whose end would have scheduled the next one.
-    job = FixedDelayTransitions.scheduleNext(job, context);
-    Instant next = job.nextDue();
-    boolean open = context.entry(job, next) != null;
     // Subtract the job's jitter offset, so that an execution whose delayed start is still in the
     // future doesn't count as missed.
     Instant until = coveredUntil(job, context).minus(job.spec().offset());
+    Pause ended = job.endedPause(until, end.misfire());
+    boolean keepsHeld = HeldTimes.applyPolicy(job, ended, context);
+    // The pause may have skipped the execution whose end would have scheduled the next one.
+    job =
+        FixedDelayTransitions.scheduleNext(
+            Objects.requireNonNull(context.writer().job(job.number())), context);
+    Instant next = job.nextDue();
+    boolean open = context.entry(job, next) != null;
     boolean missed = next != null && !open && !next.isAfter(until);
     Job after =
         HealthTransitions.resumed(job, context)
             .moved(resumedStatus(job, context), next, context.now())
             .because(end.reason())
-            .with(missed ? new Pause(until, misfire(job, end)) : null);
+            .with(missed || keepsHeld ? ended : null);
     context.writer().update(job, after);
     if (next != null && !open) {
       context.executions().resume(after, next);
@@ -170,12 +174,6 @@ final class PauseTransitions {
     return ExecutionTransitions.isInProgress(job, context)
         ? JobStatus.IN_PROGRESS
         : JobStatus.PENDING;
-  }
-
-  private static Misfire misfire(Job job, PauseCommand.EndPause end) {
-    Misfire named = job.pause() == null ? null : job.pause().misfire();
-    Misfire standard = Pause.defaultPolicy(job.spec().schedule());
-    return end.misfire() != null ? end.misfire() : named != null ? named : standard;
   }
 
   /// Records executions as missed while their job is still paused.

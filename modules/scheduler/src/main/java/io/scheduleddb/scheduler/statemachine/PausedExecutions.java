@@ -20,7 +20,6 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -37,7 +36,6 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
-import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -57,6 +55,7 @@ final class PausedExecutions {
 
   /// Keeps the executions of a job that is being paused from starting.
   ///
+  /// @param job has its new [Job#pause]
   /// @param inFlight as in [ExecutionPhase#of]
   /// @param ending the execution whose failure causes the pause, or null
   static void suspend(
@@ -72,7 +71,7 @@ final class PausedExecutions {
         case Scheduled _, Waiting _ -> setAside(job, entry, context);
         case Released _ -> hold(job, entry, context);
         case PossiblyCalled _ -> {
-          if (!isSkipped(job, entry)) {
+          if (!isPassed(job, entry)) {
             setAside(job, entry, context);
           } else if (UncertainCalls.areStopped(context)) {
             holdTried(job, entry, context);
@@ -92,25 +91,6 @@ final class PausedExecutions {
         previous = entry;
       }
     }
-  }
-
-  /// Returns what [#suspend] would do to the first `limit` open executions. Only dry runs call
-  /// this.
-  static PauseService.Preview preview(
-      Job job, List<Instant> inFlight, int limit, ReadContext context) {
-    List<SlotEntry> unstarted =
-        context.entries(job).stream()
-            .limit(limit)
-            .filter(entry -> entry.state() != HELD)
-            .filter(entry -> {
-              ExecutionPhase phase = ExecutionPhase.of(job, entry, inFlight, context);
-              return phase instanceof Scheduled || phase instanceof Waiting;
-            })
-            .toList();
-    return new PauseService.Preview(
-        (int) unstarted.stream().filter(entry -> isSkipped(job, entry)).count(),
-        unstarted.stream()
-            .anyMatch(entry -> entry.due().equals(job.nextDue()) && !isSkipped(job, entry)));
   }
 
   private static void stopLater(SlotEntry entry, boolean isListed, ApplyContext context) {
@@ -183,7 +163,7 @@ final class PausedExecutions {
   }
 
   private static void setAside(Job job, SlotEntry entry, ApplyContext context) {
-    if (isSkipped(job, entry)) {
+    if (isPassed(job, entry) && !HeldTimes.areKept(job, context)) {
       skip(job, entry, context);
     } else if (entry.cause().origin() == Origin.SCHEDULED && entry.due().equals(job.nextDue())) {
       // The resume opens it again, and applies the misfire policy of the pause.
@@ -193,8 +173,8 @@ final class PausedExecutions {
     }
   }
 
-  /// Returns whether a pause ends the execution, because its schedule will provide another one.
-  private static boolean isSkipped(Job job, SlotEntry entry) {
+  /// Returns whether a recurring job has advanced past a scheduled execution.
+  private static boolean isPassed(Job job, SlotEntry entry) {
     return job.spec().schedule().recurring()
         && entry.cause().equals(Cause.SCHEDULE)
         && (entry.state() == PARKED || !entry.due().equals(job.nextDue()));

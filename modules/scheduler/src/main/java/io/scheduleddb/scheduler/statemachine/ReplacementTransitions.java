@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// instant belongs to exactly one schedule. An old execution keeps its entry if it is due by `from`
 /// or has started, and is then delivered according to the new spec. The same applies to retries,
 /// triggers, redeliveries and backfills. All other old executions are removed, and so is one that
-/// the request postpones; see [KeptExecutions] and [UncertainCalls].
+/// the request postpones; see [KeptExecutions], [PostponedRetries] and [UncertainCalls].
 ///
 /// An old execution that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
@@ -165,7 +165,7 @@ final class ReplacementTransitions {
 
   /// Replaces a spec that has the same due instants. Pending entries are kept. So is the job's next
   /// due time, which must therefore still be recomputed if the job was marked for rescheduling.
-  private static Reply replaceKeepingSchedule(
+  private static Reply.Stored replaceKeepingSchedule(
       Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     JobCommand.CreateJob create = replace.job();
     Job after = job.replaced(create.spec(), job.nextDue(), job.executions(), context.now());
@@ -185,6 +185,16 @@ final class ReplacementTransitions {
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
     Instant first = replace.job().firstDue();
+    SlotEntry retry = PostponedRetries.of(job, replace, context);
+    if (retry != null && PostponedRetries.isSameWork(job, replace)) {
+      new ReplacedExecutions(job, replace, context).leaveOldSpec(false);
+      Reply.Stored stored = replaceKeepingSchedule(job, replace, context);
+      PostponedRetries.move(stored.job(), first, context);
+      return stored;
+    }
+    if (retry != null) {
+      PostponedRetries.supersede(retry, context);
+    }
     KeptExecutions executions = new KeptExecutions(job, replace, context);
     List<Instant> recipients = executions.withdrawnWithEvents();
     if (!replace.job().spec().schedule().hasInstants()) {
@@ -220,7 +230,8 @@ final class ReplacementTransitions {
     executions.leaveOldSpec(true);
     long missed =
         context.has(LogFeature.MISSED_NOT_COUNTED) ? 0 : passed(job, replace.missed(), replace);
-    long passed = passed(job, replace.due(), replace) + missed;
+    List<Instant> held = HeldTimes.outlasting(job, replace, context);
+    long passed = passed(job, replace.due(), replace) + missed + held.size();
     Job after =
         job.replaced(
             replace.job().spec(),
@@ -237,6 +248,8 @@ final class ReplacementTransitions {
     ParkedExecutions.unpark(after, context);
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
+    } else if (job.status() == JobStatus.PAUSED && HeldTimes.areKept(job, context)) {
+      HeldTimes.replaced(job, after, held, replace, context);
     } else if (job.status() == JobStatus.PAUSED) {
       settlePaused(job, replace, context);
     }
@@ -328,7 +341,9 @@ final class ReplacementTransitions {
       }
       if (dropped || isAhead(job, missed, replace)) {
         String reason =
-            job.missedAt(missed) == null ? outage : StoredReason.DUE_DURING_PAUSE.text();
+            job.missedAt(missed) != null || job.wasPausedAt(missed)
+                ? MisfireRules.pauseReason(job).text()
+                : outage;
         context.executions().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }

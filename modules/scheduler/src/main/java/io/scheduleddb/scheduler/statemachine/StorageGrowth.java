@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
@@ -128,12 +129,19 @@ record StorageGrowth(
     };
   }
 
+  private static boolean isSamePause(@Nullable Pause stored, @Nullable Pause requested) {
+    return stored != null && stored.followsJob()
+        ? new Pause(stored.until(), null)
+            .equals(Objects.requireNonNullElse(requested, new Pause(Pause.OPEN, null)))
+        : Objects.equals(stored, requested);
+  }
+
   /// Returns whether a command pauses or cancels something that already is.
   boolean repeatsStop(Command command) {
     return switch (command) {
       case PauseCommand.PauseJob pause -> {
         Job job = jobs.apply(pause.id());
-        yield job != null && isPaused(job.id()) && Objects.equals(job.pause(), pause.pause());
+        yield job != null && isPaused(job.id()) && isSamePause(job.pause(), pause.pause());
       }
       case QueueCommand.PauseQueue pause -> pause.paused() && isPaused(queues.apply(pause.name()));
       case JobCommand.CancelJob _, ManualRunCommand.CancelExecution _ ->

@@ -10,6 +10,7 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -33,13 +34,15 @@ import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Starts an extra execution of a job now.
 ///
-/// The schedule is unaffected, with one exception: the trigger replaces the pending execution of a
-/// one-time job, so that the job is still delivered once. If that execution has started, or if the
-/// job is paused, the execution is kept and the trigger adds another one.
+/// A recurring job's schedule is unaffected, and the execution waits for the earlier ones. A one-time
+/// job has one pending execution, so the trigger takes that over, or starts its retry. It adds
+/// another one only if that execution is running, or has another payload.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
@@ -75,15 +78,63 @@ final class TriggerTransitions {
     if (conflict != null) {
       return new Reply.Refused(conflict);
     }
+    SlotEntry retry = pendingRetry(job, trigger, context);
+    if (retry != null && isSameWork(job, retry, trigger, context)) {
+      return RetryTransitions.plan(retryOf(retry, trigger), context)
+              instanceof RetryTransitions.Plan.Answered(Reply refusal)
+          ? refusal
+          : null;
+    }
     Takeover takeover = takeover(job, trigger, context);
     if (takeover == null) {
       return OpenExecutionLimit.isReached(job, context) ? OpenExecutionLimit.refusal(job) : null;
     }
-    return takeover.joins && trigger.payload() != null
+    return takeover.joins
+            && trigger.payload() != null
+            && !isEarlierRequest(job, takeover.entry, trigger, context)
         ? Refusals.refused(
             Problem.Kind.CONFLICT,
             "job \"" + job.id() + "\" is already due, and its execution can't get another payload")
         : null;
+  }
+
+  /// Returns whether neither the job nor the request asks for more than one pending execution.
+  private static boolean keepsOnePending(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    return !job.spec().schedule().recurring()
+        && waits(Objects.requireNonNullElse(trigger.overlap(), job.spec().policies().overlap()))
+        && trigger.overlap() != Overlap.SKIP
+        && context.keepsOnePendingExecution();
+  }
+
+  private static boolean waits(Overlap overlap) {
+    return overlap == Overlap.SKIP || overlap == Overlap.QUEUE;
+  }
+
+  private static @Nullable SlotEntry pendingRetry(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    return keepsOnePending(job, trigger, context)
+        ? PostponedRetries.pending(job, trigger.inFlight(), context)
+        : null;
+  }
+
+  private static boolean isSameWork(
+      Job job, SlotEntry retry, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    String own = context.note(retry, ExecutionNote.PAYLOAD);
+    return trigger.payload() == null
+        || trigger.payload().equals(own != null ? own : job.spec().target().payload());
+  }
+
+  private static ManualRunCommand.RetryJob retryOf(
+      SlotEntry retry, ManualRunCommand.TriggerJob trigger) {
+    return new ManualRunCommand.RetryJob(
+        trigger.id(), null, trigger.inFlight(), true, List.of(retry.due()));
+  }
+
+  /// Returns whether `pending` stands for an earlier trigger, whose payload must be delivered.
+  private static boolean isEarlierRequest(
+      Job job, SlotEntry pending, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    return pending.cause().origin() == Origin.TRIGGERED && keepsOnePending(job, trigger, context);
   }
 
   /// The pending execution that a trigger takes over.
@@ -95,8 +146,10 @@ final class TriggerTransitions {
   /// Returns the execution that a trigger takes over, or null if the trigger adds one.
   private static @Nullable Takeover takeover(
       Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
-    SlotEntry pending = pending(job, context);
-    if (pending == null) {
+    SlotEntry pending = pending(job, trigger, context);
+    if (pending == null
+        || (isEarlierRequest(job, pending, trigger, context)
+            && !Objects.equals(trigger.payload(), context.note(pending, ExecutionNote.PAYLOAD)))) {
       return null;
     }
     ExecutionPhase phase = ExecutionPhase.of(job, pending, trigger.inFlight(), context);
@@ -110,7 +163,23 @@ final class TriggerTransitions {
   }
 
   private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
-    Instant withdrawn = null;
+    SlotEntry retry = pendingRetry(job, trigger, context);
+    if (retry != null && isSameWork(job, retry, trigger, context)) {
+      var _ = RetryTransitions.retryNow(retryOf(retry, trigger), context);
+      IdempotencyTransitions.note(trigger.key(), job, retry.due(), context);
+      return new Reply.Placed(job, retry.due(), retry.cause().origin());
+    }
+    if (retry != null) {
+      PostponedRetries.supersede(retry, context);
+    }
+    boolean isPaused = job.status() == JobStatus.PAUSED;
+    boolean becomesNext =
+        isPaused ? keepsOnePending(job, trigger, context) : !job.spec().schedule().recurring();
+    // The next execution of a paused job has no entry.
+    Instant withdrawn =
+        isPaused && becomesNext && retry == null && context.entry(job, job.nextDue()) == null
+            ? job.nextDue()
+            : null;
     if (takeover(job, trigger, context)
         instanceof Takeover(var pending, var phase, boolean joins)) {
       if (joins) {
@@ -139,18 +208,35 @@ final class TriggerTransitions {
     if (trigger.payload() != null) {
       context.notes().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());
     }
-    if (job.status() == JobStatus.PAUSED) {
+    if (isPaused) {
       context.putNote(job.number(), due, ExecutionNote.IGNORES_PAUSE, true);
     }
     Job after = job;
-    if (!job.spec().schedule().recurring() && job.status() != JobStatus.PAUSED) {
-      after = job.moved(JobStatus.PENDING, due, context.now()).because(null);
+    if (becomesNext) {
+      after =
+          isPaused
+              ? job.moved(JobStatus.PAUSED, due, context.now())
+              : job.moved(JobStatus.PENDING, due, context.now()).because(null);
       context.writer().update(job, after);
     }
-    Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
+    Cause cause = new Cause(Origin.TRIGGERED, overlap(job, trigger, context), 0, trigger.reason());
     context.executions().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
+  }
+
+  /// Returns the overlap policy of a new execution, or null for the job's. The policies that drop a
+  /// schedule's times don't apply to a request.
+  private static @Nullable Overlap overlap(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    Policies policies = job.spec().policies();
+    return trigger.overlap() == null
+            && job.spec().schedule().recurring()
+            && waits(policies.overlap())
+            && policies.triggeredRuns() == Policies.TriggeredRuns.WAIT
+            && context.keepsWaitingTimes()
+        ? Overlap.QUEUE
+        : trigger.overlap();
   }
 
   private static void keepTrace(
@@ -169,11 +255,14 @@ final class TriggerTransitions {
   }
 
   /// Returns the entry that a trigger can take over: that of a one-time job's first attempt.
-  private static @Nullable SlotEntry pending(Job job, ReadContext context) {
+  private static @Nullable SlotEntry pending(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
     SlotEntry entry = job.spec().schedule().recurring() ? null : context.entry(job, job.nextDue());
     return entry == null
             || entry.attempt() > 1
-            || (job.status() == JobStatus.PAUSED && context.has(LogFeature.EXECUTION_PHASES))
+            || (job.status() == JobStatus.PAUSED
+                && context.has(LogFeature.EXECUTION_PHASES)
+                && !keepsOnePending(job, trigger, context))
         ? null
         : entry;
   }
@@ -205,7 +294,15 @@ final class TriggerTransitions {
               ? new Cause(Origin.TRIGGERED, null, 0, trigger.reason())
               : pending.cause();
       ExecutionState next =
-          pending.state() instanceof Timed ? startOf(pending, phase, context) : pending.state();
+          switch (pending.state()) {
+            case Timed _ -> startOf(pending, phase, context);
+            case ExecutionState.Untimed.HELD -> new Timed(context.now().plusMillis(1));
+            case ExecutionState.Untimed other -> other;
+          };
+      if (job.status() == JobStatus.PAUSED) {
+        context.putNote(pending, ExecutionNote.IGNORES_PAUSE, true);
+        context.putNote(pending, ExecutionNote.NOT_BEFORE, null);
+      }
       context.executions().change(job, pending, cause, next);
     }
     return new Reply.Placed(job, pending.due(), pending.cause().origin());

@@ -71,6 +71,9 @@ public final class JobTable {
       WHERE number = ?\
       """;
 
+  /// The value of `pause_misfire` for [Pause#followsJob], beside the codes of the policies.
+  private static final long FOLLOWS_JOB = 3;
+
   /// Separate from [#TOUCH] and [#MOVE], because pauses rarely change.
   private static final String PAUSE =
       "UPDATE job SET pause_until = ?, pause_misfire = ? WHERE number = ?";
@@ -240,9 +243,9 @@ public final class JobTable {
 
   private void pause(Job job) {
     Pause pause = job.pause();
-    Misfire misfire = pause == null ? null : pause.misfire();
+    Long policy = policyCode(pause);
     SqlStatement update = session.sql(PAUSE).instant(pause == null ? null : pause.until());
-    (misfire == null ? update.nothing() : update.number(EnumCodes.MISFIRE.of(misfire)))
+    (policy == null ? update.nothing() : update.number(policy))
         .number(job.number())
         .run();
   }
@@ -303,7 +306,6 @@ public final class JobTable {
   private static long checksum(Job inserted, Job job) {
     Instant nextDue = job.nextDue();
     Pause pause = job.pause();
-    Misfire misfire = pause == null ? null : pause.misfire();
     Outcome last = job.streak().last();
     @Nullable Object[] health = health(job);
     Duration overdueAfter = inserted.spec().notifications().overdueAfter();
@@ -317,7 +319,7 @@ public final class JobTable {
       job.revision(),
       job.reason(),
       pause == null ? null : pause.until().toEpochMilli(),
-      misfire == null ? null : (long) EnumCodes.MISFIRE.of(misfire),
+      policyCode(pause),
       last == null ? null : (long) EnumCodes.OUTCOME.of(last),
       (long) job.streak().failures(),
       job.streak().notified() ? 1L : 0L,
@@ -390,7 +392,18 @@ public final class JobTable {
       row.skip(1);
       return null;
     }
-    Long misfire = row.numberOrNull();
-    return new Pause(until, misfire == null ? null : EnumCodes.MISFIRE.word(misfire.intValue()));
+    Long policy = row.numberOrNull();
+    if (policy != null && policy == FOLLOWS_JOB) {
+      return Pause.followingJob(until);
+    }
+    return new Pause(until, policy == null ? null : EnumCodes.MISFIRE.word(policy.intValue()));
+  }
+
+  private static @Nullable Long policyCode(@Nullable Pause pause) {
+    if (pause != null && pause.followsJob()) {
+      return FOLLOWS_JOB;
+    }
+    Misfire misfire = pause == null ? null : pause.misfire();
+    return misfire == null ? null : Long.valueOf(EnumCodes.MISFIRE.of(misfire));
   }
 }

@@ -318,9 +318,4 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public @Nullable PendingRetry pendingRetry(Job job) {
     return jobs.all().pendingRetry(job);
   }
-
-  @Override
-  public @Nullable Instant earlierExecution(Job job) {
-    return jobs.all().earlierExecution(job);
-  }
 }

@@ -30,8 +30,8 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   }
 
   @Override
-  public Preview previewPause(Job job) {
-    return all.previewPause(job);
+  public void previewPause(Job job) {
+    all.previewPause(job);
   }
 
   @Override
@@ -50,7 +50,7 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   }
 
   @Override
-  public int droppedTimes(Job job, int limit) {
-    return all.droppedTimes(job, limit);
+  public Forecast forecast(Job job, Instant at, @Nullable Misfire misfire, int limit) {
+    return all.forecast(job, at, misfire, limit);
   }
 }

@@ -3,6 +3,8 @@ package io.scheduleddb.web.job;
 import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param handler the handler that `reassign` sets; null to keep each job's
 /// @param queue the local name of the queue that `reassign` sets; null to keep each job's
 /// @param ids the jobs to change; null if the query selects them with a filter
+/// @param misfire the policy of `pause` or `resume`, or null
 public record BulkForm(
     Action action,
     @Nullable String reason,
@@ -31,7 +34,8 @@ public record BulkForm(
     @Nullable String handler,
     @Nullable String queue,
     @Nullable List<String> ids,
-    boolean holdsRetries) {
+    boolean holdsRetries,
+    @Nullable Misfire misfire) {
   private static final int MAX_IDS = 1_000;
   private static final Duration MAX_OFFSET = Duration.ofDays(3650);
 
@@ -69,6 +73,10 @@ public record BulkForm(
           field(Scalars::name, (form, v) -> form.queue = v),
           "hold_retries",
           field(Scalars::bool, (form, v) -> form.holdsRetries = v),
+          "misfire_policy",
+          field(
+              in -> JobValueReader.read(JobSchema.MISFIRE_POLICY.type(), in),
+              (form, v) -> form.misfire = v),
           "ids",
           field(in -> Scalars.list(in, MAX_IDS, Scalars::jobName), (form, v) -> form.ids = v));
 
@@ -78,7 +86,8 @@ public record BulkForm(
     private @Nullable Duration by;
     private @Nullable String handler;
     private @Nullable String queue;
-    private boolean holdsRetries;
+    private @Nullable Boolean holdsRetries;
+    private @Nullable Misfire misfire;
     private @Nullable List<String> ids;
   }
 
@@ -108,7 +117,10 @@ public record BulkForm(
     } else if (form.by != null) {
       errors.add("/by", "is allowed only with the action move");
     }
-    if (form.holdsRetries && form.action != Action.PAUSE) {
+    if (form.misfire != null && form.action != Action.PAUSE && form.action != Action.RESUME) {
+      errors.add("/misfire_policy", "is allowed only with the actions pause and resume");
+    }
+    if (Boolean.TRUE.equals(form.holdsRetries) && form.action != Action.PAUSE) {
       errors.add("/hold_retries", "is allowed only with the action pause");
     }
     errors.refuse();
@@ -120,7 +132,8 @@ public record BulkForm(
         form.handler,
         form.queue,
         form.ids,
-        form.holdsRetries);
+        !Boolean.FALSE.equals(form.holdsRetries),
+        form.misfire);
   }
 
   private static void checkDestination(Draft form) {

@@ -77,7 +77,7 @@ public final class ControlForm {
   public boolean completed;
   public boolean dependents;
   public boolean resume;
-  public boolean holdsRetries;
+  public boolean holdsRetries = true;
   private boolean restart;
   private boolean failedChildren;
   public @Nullable Misfire misfire;

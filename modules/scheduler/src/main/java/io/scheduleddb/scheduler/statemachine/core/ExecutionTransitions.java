@@ -145,7 +145,9 @@ public final class ExecutionTransitions {
       Job job, SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
     context.executions().end(entry, outcome, reason, true);
     if (!job.spec().schedule().recurring()) {
-      endOnce(job, entry.due(), outcome, reason, context);
+      if (!endOnce(job, entry.due(), outcome, reason, context)) {
+        OneTimeOverlapTransitions.startNext(job, context);
+      }
     } else {
       // A trigger may have replaced the scheduled execution. The delay then begins when the last
       // open execution ends, so that the outcome of a trigger never reads the job's backlog.
@@ -153,7 +155,6 @@ public final class ExecutionTransitions {
           entry.cause().origin() == SlotEntry.Origin.SCHEDULED || !context.hasOpen(job.number());
       endRecurring(beginsDelay ? FixedDelayTransitions.scheduleNext(job, context) : job, context);
     }
-    OneTimeOverlapTransitions.startNext(job, context);
     context.events().publish(context);
   }
 
@@ -168,8 +169,9 @@ public final class ExecutionTransitions {
     }
   }
 
-  /// Updates the status of a one-time job after its execution at `due` has ended.
-  public static void endOnce(
+  /// Updates the status of a one-time job after its execution at `due` has ended. Returns whether
+  /// that was its last one.
+  public static boolean endOnce(
       Job job, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
     if (job.nextDue() != null && !due.equals(job.nextDue())) {
       if (job.status() == JobStatus.IN_PROGRESS
@@ -177,11 +179,12 @@ public final class ExecutionTransitions {
           && context.has(LogFeature.EXECUTION_PHASES)) {
         context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
       }
-      return;
+      return false;
     }
     boolean last = !context.hasOpen(job.number()) && !DependentRuns.isWaiting(job, context);
     Job after = job.moved(last ? status(job, outcome) : job.status(), null, context.now());
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
+    return last;
   }
 
   /// Returns the final status of a one-time job. A cancelled job stays cancelled unless the attempt

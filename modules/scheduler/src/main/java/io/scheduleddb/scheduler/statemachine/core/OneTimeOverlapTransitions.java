@@ -23,7 +23,8 @@ public final class OneTimeOverlapTransitions {
   private OneTimeOverlapTransitions() {}
 
   public static boolean applyTo(Job job, ApplyContext context) {
-    return context.has(LogFeature.ONE_TIME_OVERLAP) && OneTimeOverlapRules.isExclusive(job);
+    return (context.has(LogFeature.ONE_TIME_OVERLAP) && OneTimeOverlapRules.isExclusive(job))
+        || (OneTimeOverlapRules.hasDefaultPolicy(job) && context.keepsOnePendingExecution());
   }
 
   /// Parks `entry`, which has just been removed from its slot.

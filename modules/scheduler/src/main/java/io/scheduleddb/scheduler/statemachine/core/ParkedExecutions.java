@@ -13,7 +13,7 @@ public final class ParkedExecutions {
   /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
   public static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
-    SlotEntry first = job == null || !queues(job) ? null : context.open(number).regular().first();
+    SlotEntry first = job == null || !parks(job, context) ? null : context.open(number).regular().first();
     if (job != null && first != null && first.state() == PARKED) {
       context.executions().start(job, first);
     }
@@ -33,6 +33,15 @@ public final class ParkedExecutions {
   /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
   public static boolean waits(SlotEntry entry) {
     return entry.state() == PARKED && !entry.cause().origin().isRedeliveryOrBackfill();
+  }
+
+  /// Returns whether a recurring job's scheduled time can be parked. Under `skip`, it waits for
+  /// triggered executions.
+  public static boolean parks(Job job, ReadContext context) {
+    return queues(job)
+        || (job.spec().policies().overlap() == Overlap.SKIP
+            && job.spec().schedule().recurring()
+            && context.keepsWaitingTimes());
   }
 
   public static boolean queues(Job job) {

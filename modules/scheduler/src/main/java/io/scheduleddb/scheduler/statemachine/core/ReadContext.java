@@ -42,6 +42,18 @@ public interface ReadContext {
     return store().notes();
   }
 
+  default boolean pausesFollowJobs() {
+    return has(LogFeature.PAUSES_FOLLOW_JOB);
+  }
+
+  default boolean keepsWaitingTimes() {
+    return has(LogFeature.WAITING_TIMES);
+  }
+
+  default boolean keepsOnePendingExecution() {
+    return has(LogFeature.ONE_PENDING_EXECUTION);
+  }
+
   default boolean keepsEarlyEvents() {
     return has(LogFeature.EARLY_EVENTS);
   }

@@ -58,7 +58,10 @@ final class JobRows {
     Pause pause = job.pause();
     return pause == null
         ? fields
-        : fields.add("paused_until", pause.until()).add("misfire", pause.misfire(), JobRows::text);
+        : fields
+            .add("paused_until", pause.until())
+            .add("misfire", pause.misfire(), JobRows::text)
+            .add("follows_job", pause.followsJob() ? "yes" : null, String::valueOf);
   }
 
   static void addIndexes(Set<String> idempotencyKeys, Rows rows) {

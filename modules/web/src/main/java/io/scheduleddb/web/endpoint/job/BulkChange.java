@@ -29,7 +29,6 @@ record BulkChange(
     BulkForm form,
     JobService jobs,
     JobPauser pauser,
-    PauseLosses losses,
     InFlightAttempts inFlight,
     DeliveryService deliveries,
     InstantSource clock) {
@@ -45,10 +44,8 @@ record BulkChange(
 
   private void apply(JobId id, Precondition expected) {
     switch (form.action()) {
-      case PAUSE -> losses.ofPause(id, () -> pauser.pause(id, null, null, form.reason(), expected));
-      case RESUME ->
-          losses.ofResume(
-              id, null, () -> request.parts().pauses().resume(id, null, form.reason(), expected));
+      case PAUSE -> pauser.pause(id, null, form.holdsRetries(), expected);
+      case RESUME -> pauser.resume(id, expected);
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
       case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> inFlight.add(jobs.cancel(id, form.reason(), expected));
@@ -84,15 +81,8 @@ record BulkChange(
       return null;
     }
     switch (form.action()) {
-      case PAUSE -> {
-        var preview = request.parts().pauses().previewPause(job);
-        pauser.review(job);
-        losses.previewPause(job, preview);
-      }
-      case RESUME -> {
-        request.parts().pauses().previewResume(job);
-        losses.previewResume(job);
-      }
+      case PAUSE -> request.parts().pauses().previewPause(job);
+      case RESUME -> pauser.previewResume(job);
       case TRIGGER -> {
         jobs.previewTrigger(job);
         takeUniqueKey(job, takenKeys);

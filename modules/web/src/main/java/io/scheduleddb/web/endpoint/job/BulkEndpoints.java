@@ -99,8 +99,7 @@ public final class BulkEndpoints {
     Map<JobId, List<String>> repeatedSteps = stepWarnings(request, form, selection.ids);
     DestinationWarnings destination = new DestinationWarnings(request, form, selection.ids);
     NodeServices node = request.parts();
-    JobPauser pauser = new JobPauser(node, form.holdsRetries());
-    PauseLosses losses = new PauseLosses(node);
+    JobPauser pauser = new JobPauser(node, form.misfire(), form.reason());
     InFlightAttempts inFlight = new InFlightAttempts(request);
     BulkChange change =
         new BulkChange(
@@ -108,7 +107,6 @@ public final class BulkEndpoints {
             form,
             node.scheduling(),
             pauser,
-            losses,
             inFlight,
             node.services().deliveries(),
             node.clock());
@@ -157,13 +155,12 @@ public final class BulkEndpoints {
     if (started > 0) {
       out.name("in_flight").number(started);
     }
-    losses.write(out);
+    pauser.write(out);
     affected.write(out);
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
         .warning(queueWarnings)
         .warning(destination.except(refusals.keySet(), workers))
-        .warning(losses.warnings())
         .warning(pauser.warnings())
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()))
         .warning(StepWarnings.except(repeatedSteps, refusals.keySet()));

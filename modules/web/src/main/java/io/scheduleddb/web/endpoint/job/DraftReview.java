@@ -5,7 +5,6 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -244,8 +243,7 @@ public final class DraftReview {
     }
   }
 
-  /// Warns if a replaced job won't run. Also warns if a one-time job will run more than once,
-  /// unless it asks to queue its runs.
+  /// Warns if a replaced job won't run.
   void replaced(Reply.Stored stored, JobService jobs) {
     Job job = stored.job();
     if (stored.created() && !job.status().isFinal()) {
@@ -267,24 +265,6 @@ public final class DraftReview {
     // A repeated request finds the job as its first try has left it, which may have run since.
     if (stored.match() != Reply.Match.IDEMPOTENCY_KEY && (change == null || change.expectsRun())) {
       warnOfStatus(job);
-    }
-    if (!stored.created() && (change == null || change.reschedules())) {
-      warnIfRunsTwice(job, jobs);
-    }
-  }
-
-  private void warnIfRunsTwice(Job job, JobService jobs) {
-    boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
-    boolean queuesRuns = job.spec().policies().overlap() == Policies.Overlap.QUEUE;
-    Instant earlier =
-        queuesRuns || job.spec().schedule().recurring() || !runsAgain
-            ? null
-            : jobs.earlierExecution(job);
-    if (earlier != null) {
-      warnings.add(
-          "the earlier execution at "
-              + earlier
-              + " is still open and runs in addition to the new one; cancel it to run the job only once");
     }
   }
 

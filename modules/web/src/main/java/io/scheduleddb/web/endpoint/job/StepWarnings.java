@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionProgress;
@@ -104,7 +105,12 @@ record StepWarnings(Services services, JobService jobs) {
   /// @param payload that of the new execution, or null for the job's
   List<String> ofFailure(Job job, @Nullable String payload) {
     Execution failed = services.steps().failureWithSteps(job, payload);
-    if (failed == null) {
+    Overlap overlap = job.spec().policies().overlap();
+    // The request starts or moves the retry of a one-time job.
+    if (failed == null
+        || (failed.outcome() == null
+            && !job.spec().schedule().recurring()
+            && (overlap == Overlap.SKIP || overlap == Overlap.QUEUE))) {
       return List.of();
     }
     return List.of(
@@ -121,7 +127,7 @@ record StepWarnings(Services services, JobService jobs) {
         .filter(StepService.Resumable::isSuspended)
         .limit(1)
         .map(each ->
-            "job %s: the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step%s"
+            "job %s: the execution at %s is suspended, and a trigger doesn't wake it: the new execution starts from the first step%s"
                 .formatted(
                     job.id().name(),
                     each.due(),
