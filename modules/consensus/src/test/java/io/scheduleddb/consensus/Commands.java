@@ -95,7 +95,11 @@ public final class Commands {
       case 1 ->
           new JobCommand.CancelJob(
               id(), maybe(this::text), list(this::time, 5), list(this::time, 5));
-      case 2 -> new JobCommand.DeleteJob(id());
+      case 2 ->
+          random.nextBoolean()
+              ? new JobCommand.DeleteJob(id())
+              : new JobCommand.RestartJob(
+                  id(), number(), maybe(this::time), number(), maybe(this::text));
       case 3 ->
           new PauseCommand.PauseJob(
               id(), maybe(this::text), list(this::time, 40), maybe(this::pause));
@@ -224,7 +228,12 @@ public final class Commands {
           new HistoryCommand.PurgeSuccesses(
               list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9));
       default ->
-          new HistoryCommand.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
+          new HistoryCommand.PurgeHistory(
+              time(),
+              time(),
+              random.nextInt(),
+              maybe(this::time),
+              maybe(() -> new HistoryCommand.Recorded(number(), time(), time())));
     };
   }
 

@@ -322,6 +322,7 @@ public final class LogSamples {
         "cancel-job-passed",
         new JobCommand.CancelJob(ID, null, List.of(), List.of(TIME, TIME.plusSeconds(60))));
     all.put("cancel-job-least", new JobCommand.CancelJob(ID, null, List.of()));
+    all.put("restart-job", new JobCommand.RestartJob(ID, 7, TIME, 5, "switched on"));
     all.put("delete-job", new JobCommand.DeleteJob(ID));
     all.put("pause-job", new PauseCommand.PauseJob(ID, "", List.of(TIME)));
     all.put("pause-job-least", new PauseCommand.PauseJob(ID, null, List.of()));
@@ -706,6 +707,9 @@ public final class LogSamples {
         "set-audit-mode-extended", new HistoryCommand.SetAuditMode(AuditMode.EXTENDED_SUMMARIES));
     all.put("make-room", new HistoryCommand.MakeRoom(new NamespaceName("billing"), 500, true));
     all.put("request-room", new HistoryCommand.RequestRoom(500));
+    all.put(
+        "purge-history-continued",
+        new HistoryCommand.PurgeHistory(TIME, TIME.minusSeconds(1), 500, null, recorded));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
     all.put(
         "redeliver-occurrences-least",

@@ -85,6 +85,11 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
+  public boolean hasLaterRun(long job, Instant due) {
+    return table.hasLaterRun(job, due);
+  }
+
+  @Override
   public boolean hasOutcomeSince(long job, Instant since) {
     return table.hasOutcomeSince(job, since);
   }

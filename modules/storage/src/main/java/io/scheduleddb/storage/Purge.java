@@ -1,6 +1,8 @@
 package io.scheduleddb.storage;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.Purged;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -8,6 +10,7 @@ import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /// Deletes expired rows. Every replica deletes the same rows, because each query is ordered by
@@ -39,9 +42,13 @@ final class Purge {
   private static final String UNMARK = "DELETE FROM deleted_job WHERE number = ?";
   private static final String OLD =
       """
-      SELECT job, due FROM ledger INDEXED BY ledger_by_age
-      WHERE recorded_at < ? ORDER BY recorded_at, job, due LIMIT ?\
+      SELECT job, due, recorded_at FROM ledger INDEXED BY ledger_by_age
+      WHERE (recorded_at, job, due) > (?, ?, ?) AND recorded_at < ?
+      ORDER BY recorded_at, job, due LIMIT ?\
       """;
+
+  private static final Recorded START =
+      new Recorded(0, Instant.EPOCH, Instant.ofEpochMilli(Long.MIN_VALUE));
 
   private final Session session;
   private final SqliteWriter writer;
@@ -61,12 +68,13 @@ final class Purge {
       Instant keysBefore,
       int limit,
       Predicate<Job> isPinned,
-      Predicate<Job> leavesDeclarationMarker) {
+      Predicate<Job> leavesDeclarationMarker,
+      JobStore.Sweep sweep) {
     int left = limit;
     jobs = 0;
     left = finishedJobs(before, left, isPinned, leavesDeclarationMarker);
     left = deletedJobs(left);
-    left = oldExecutions(before, left);
+    left = oldExecutions(before, left, sweep);
     left -= keys.purge(keysBefore, left);
     return new Purged(limit - left, jobs);
   }
@@ -125,25 +133,26 @@ final class Purge {
     return attempts + rows.outcomes(job, budget - attempts);
   }
 
-  private int oldExecutions(Instant before, int budget) {
-    List<ExecutionKey> old =
+  private int oldExecutions(Instant before, int budget, JobStore.Sweep sweep) {
+    Recorded after = Objects.requireNonNullElse(sweep.after(), START);
+    List<Recorded> old =
         session
             .sql(OLD)
+            .instant(after.at())
+            .number(after.job())
+            .instant(after.due())
             .instant(before)
             .number(budget)
-            .all(row -> new ExecutionKey(row.number(), row.instant()));
+            .all(row -> new Recorded(row.number(), row.instant(), row.instant()));
     int left = budget;
-    for (ExecutionKey it : old) {
-      left -= rows.attempts(it.job, it.due, left);
-      if (left == 0) {
-        break;
+    for (Recorded it : old) {
+      if (left > 0 && !sweep.keeps(it)) {
+        left -= rows.attempts(it.job(), it.due(), left);
+        left -= left == 0 ? 0 : rows.outcome(it.job(), it.due());
       }
-      left -= rows.outcome(it.job, it.due);
     }
     return left;
   }
 
   private record Finished(long updatedAtMillis, long number) {}
-
-  private record ExecutionKey(long job, Instant due) {}
 }

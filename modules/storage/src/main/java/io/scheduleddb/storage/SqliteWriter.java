@@ -559,7 +559,8 @@ final class SqliteWriter implements JobStore.Writer {
       Instant keysBefore,
       int limit,
       Predicate<Job> isPinned,
-      Predicate<Job> leavesDeclarationMarker) {
-    return purge.run(before, keysBefore, limit, isPinned, leavesDeclarationMarker);
+      Predicate<Job> leavesDeclarationMarker,
+      JobStore.Sweep sweep) {
+    return purge.run(before, keysBefore, limit, isPinned, leavesDeclarationMarker, sweep);
   }
 }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.api.store.JobStore.Sweep;
 import io.scheduleddb.api.store.JobStore.Writer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -89,7 +90,8 @@ class PurgeTest {
     assertEquals(
         new JobStore.Purged(4, 1),
         store.write(
-            writer -> writer.purge(at(20), at(20), 4, job -> job.number() < 10, _ -> false)));
+            writer ->
+                writer.purge(at(20), at(20), 4, job -> job.number() < 10, _ -> false, Sweep.ALL)));
     assertNull(store.reader().job(10));
     assertEquals(9, store.reader().counts().get(JobStatus.COMPLETED));
   }
@@ -99,7 +101,7 @@ class PurgeTest {
     write(writer -> finish(writer, once(1), 10));
     assertEquals(
         new JobStore.Purged(4, 1),
-        store.write(writer -> writer.purge(at(20), at(20), 100, _ -> false, _ -> true)));
+        store.write(writer -> writer.purge(at(20), at(20), 100, _ -> false, _ -> true, Sweep.ALL)));
     store.close();
     assertEquals(
         List.of(), StoreRepair.discardDamaged(StorageOptions.of(directory.resolve("a.db"))));

@@ -39,6 +39,30 @@ final class BulkEndpointsTest {
   }
 
   @Test
+  void aResumeRestartsCancelledJobsOnlyIfItAsksForThem() {
+    server.create(
+        "{\"id\":\"a\",\"cron_expression\":\"0 2 * * *\",\"handler\":\"h\",\"queue\":\"q\"}");
+    String resume = "{\"action\":\"resume\"}";
+    String byId = "{\"action\":\"resume\",\"ids\":[\"a\"]}";
+    server.post("/jobs/a/cancel", "{}");
+    assertResumed(0, "?queue=q&dry_run", resume);
+    assertResumed(0, "?queue=q", resume);
+    assertResumed(1, "?status=cancelled&dry_run", resume);
+    assertResumed(1, "?dry_run", byId);
+    assertTrue(server.get("/jobs/a").body().contains("\"cancelled\""));
+
+    assertResumed(1, "?status=cancelled", resume);
+    server.post("/jobs/a/cancel", "{}");
+    assertResumed(1, "", byId);
+    assertTrue(server.get("/jobs/a").body().contains("\"pending\""));
+  }
+
+  private void assertResumed(int jobs, String query, String body) {
+    String result = server.post("/jobs/bulk" + query, body).body();
+    assertTrue(result.startsWith("{\"done\":" + jobs + ","), result);
+  }
+
+  @Test
   void aDryRunReportsTheJobsAndChangesNothing() {
     create("a", "mail");
     create("b", "mail");

@@ -49,15 +49,15 @@ final class RequestWarningsTest {
     assertQuiet(201, "POST /jobs", CRON.replace("{", "{'id':'a',"));
     assertQuiet(200, "PUT /jobs/a", CRON);
     assertQuiet(200, "POST /jobs/a/cancel", "");
-    String warning = "job a is cancelled and won't run again; delete it, then create it again";
+    String warning = "job a is cancelled and stays cancelled; resume it to let it run";
     assertWarns(warning, 200, "PUT /jobs/a?dry_run", CRON);
     assertWarns(warning, 200, "PUT /jobs/a", CRON);
     assertWarns(warning, 200, "POST /jobs", CRON.replace("{", "{'id':'a',"));
     assertWarns(warning, 200, "POST /jobs/batch", CRON.replace("{", "[{'id':'a',") + "]");
     assertWarns(warning, 200, "PATCH /jobs/a", "{'handler':'other'}");
 
-    assertQuiet(204, "DELETE /jobs/a", "");
-    assertQuiet(201, "PUT /jobs/a", CRON);
+    assertQuiet(200, "POST /jobs/a/resume", "");
+    assertQuiet(200, "PUT /jobs/a", CRON);
     assertEquals("'pending'", at(http.get("/jobs/a"), "/status"));
   }
 

@@ -20,6 +20,15 @@ public enum Outcome {
   /// granted and before the call's result was recorded.
   UNKNOWN;
 
+  /// Returns whether this is the result of the execution's attempts, and not of a decision to omit
+  /// or stop them.
+  public boolean isRun() {
+    return switch (this) {
+      case COMPLETED, FAILED, TIMEOUT, UNKNOWN -> true;
+      case CANCELLED, SKIPPED, MISSED -> false;
+    };
+  }
+
   /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);

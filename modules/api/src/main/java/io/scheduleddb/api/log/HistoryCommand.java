@@ -19,8 +19,21 @@ public sealed interface HistoryCommand extends Command {
   /// keys older than `keysBefore`.
   ///
   /// @param auditBefore the cutoff for the audit log; null to keep all of it
-  record PurgeHistory(Instant before, Instant keysBefore, int limit, @Nullable Instant auditBefore)
-      implements HistoryCommand {}
+  /// @param lastKept an expired execution that an earlier purge has kept. Only those that ended
+  ///   after it are examined; null for all
+  record PurgeHistory(
+      Instant before,
+      Instant keysBefore,
+      int limit,
+      @Nullable Instant auditBefore,
+      @Nullable Recorded lastKept)
+      implements HistoryCommand {
+    /// Creates a purge that examines all expired executions.
+    public PurgeHistory(
+        Instant before, Instant keysBefore, int limit, @Nullable Instant auditBefore) {
+      this(before, keysBefore, limit, auditBefore, null);
+    }
+  }
 
   /// Purges these executions before their retention ends, if they are still recorded as completed.
   /// A completed one-time job is purged with its last execution.
@@ -86,8 +99,17 @@ public sealed interface HistoryCommand extends Command {
                   out.time(2, it.keysBefore());
                   out.number(3, it.limit());
                   out.maybeTime(4, it.auditBefore());
+                  out.maybeMessage(5, it.lastKept(), ManualRunCommand.Types::writeRecorded);
                 })
-                .read(in -> new PurgeHistory(in.time(1), in.time(2), in.small(3), in.maybeTime(4)))
+                .read(in ->
+                    new PurgeHistory(
+                        in.time(1),
+                        in.time(2),
+                        in.small(3),
+                        in.maybeTime(4),
+                        in.maybeMessage(5, ManualRunCommand.Types::readRecorded)))
+                .since(
+                    it -> it.lastKept() == null ? LogFormat.OLDEST_WRITTEN : LogFormat.VERSION_2_0)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),

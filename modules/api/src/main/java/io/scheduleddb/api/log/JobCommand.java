@@ -192,6 +192,15 @@ public sealed interface JobCommand extends Command {
     }
   }
 
+  /// Lets a cancelled recurring job run again, with its history.
+  ///
+  /// @param revision the job's revision when the other values were computed
+  /// @param firstDue the scheduled time at which it continues; null if its schedule has no instants
+  /// @param executions how many earlier executions count toward `max_occurrences`
+  record RestartJob(
+      JobId id, long revision, @Nullable Instant firstDue, long executions, @Nullable String reason)
+      implements JobCommand, ClientCommand<Reply> {}
+
   /// Deletes a job and its history.
   record DeleteJob(JobId id) implements JobCommand, ClientCommand<Reply.Deleted> {}
 
@@ -307,6 +316,26 @@ public sealed interface JobCommand extends Command {
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
                         new CancelJob(it.id(), it.reason(), calls.of(it.id()), it.passed()))
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(195, RestartJob.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.number(2, it.revision());
+                  out.maybeTime(3, it.firstDue());
+                  out.number(4, it.executions());
+                  out.maybeText(5, it.reason());
+                })
+                .read(in ->
+                    new RestartJob(
+                        new JobId(in.text(1)),
+                        in.number(2),
+                        in.maybeTime(3),
+                        in.number(4),
+                        in.maybeText(5)))
+                .since(LogFormat.VERSION_2_0)
+                .auditSubject(it -> it.id().value())
+                .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(3, DeleteJob.class)

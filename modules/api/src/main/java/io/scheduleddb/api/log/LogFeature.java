@@ -193,6 +193,8 @@ public enum LogFeature {
   /// An execution that a previous leader may be calling can be cancelled without its job.
   CANCELS_UNCERTAIN_EXECUTIONS(VERSION_2_0),
 
+  /// The retention keeps the latest executions of a recurring job.
+  KEPT_LATEST_EXECUTIONS(VERSION_2_0),
   /// A lease that was granted ahead is released when it expires, unless it is known to have
   /// started.
   EXPIRY_RELEASES_AHEAD(VERSION_2_0),

@@ -128,6 +128,13 @@ public interface JobService {
   /// Throws the refusal that [#cancel] would get for a job that the caller may read.
   void previewCancel(Job job);
 
+  /// Restarts a cancelled recurring job at its next time. It keeps its history, and doesn't catch
+  /// up on the times since its cancellation.
+  Job restart(JobId id, @Nullable String reason, Precondition expected);
+
+  /// Throws the refusal that [#restart] would get for a job that the caller may read.
+  void previewRestart(Job job);
+
   /// Throws the refusal that [#delete] would get.
   void previewDelete(JobId id);
 

@@ -89,6 +89,9 @@ public interface EarlyPurgeStore {
     /// Returns whether a job has an outcome for a scheduled time after `due`.
     boolean hasLaterOutcome(long job, Instant due);
 
+    /// Returns whether a job has a run (`Outcome.isRun`) for a scheduled time after `due`.
+    boolean hasLaterRun(long job, Instant due);
+
     /// Returns whether a job has an outcome that was recorded at or after `since`.
     boolean hasOutcomeSince(long job, Instant since);
 

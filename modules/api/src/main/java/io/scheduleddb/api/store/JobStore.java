@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.step.StepOperation;
@@ -255,7 +256,8 @@ public interface JobStore extends AutoCloseable {
 
     StepOperationStore stepOperations();
 
-    /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
+    /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge or
+    /// `sweep` has kept something:
     ///
     /// - finished jobs last changed before `before`, with all their data
     /// - history rows of other jobs, recorded before `before`
@@ -265,16 +267,18 @@ public interface JobStore extends AutoCloseable {
     /// @param isPinned selects the finished jobs that stay
     /// @param leavesDeclarationMarker selects the jobs that become markers instead. Those are never
     ///   purged
+    /// @param sweep selects the executions of other jobs that stay
     Purged purge(
         Instant before,
         Instant keysBefore,
         int limit,
         Predicate<Job> isPinned,
-        Predicate<Job> leavesDeclarationMarker);
+        Predicate<Job> leavesDeclarationMarker,
+        Sweep sweep);
 
-    /// Purges without leaving declaration markers.
+    /// Purges without keeping any job or execution.
     default Purged purge(Instant before, Instant keysBefore, int limit) {
-      return purge(before, keysBefore, limit, _ -> false, _ -> false);
+      return purge(before, keysBefore, limit, _ -> false, _ -> false, Sweep.ALL);
     }
   }
 
@@ -440,6 +444,21 @@ public interface JobStore extends AutoCloseable {
   /// @param rows the total number of rows removed
   /// @param jobs how many of those rows were jobs
   record Purged(int rows, int jobs) {}
+
+  /// The part of a purge that examines expired executions, in the order in which they ended.
+  interface Sweep {
+    /// Examines all of them, and keeps none.
+    Sweep ALL = _ -> false;
+
+    /// Returns whether an execution stays. That costs no row of the purge's limit, but a purge
+    /// examines no more executions than it has rows left.
+    boolean keeps(HistoryCommand.Recorded execution);
+
+    /// Returns the execution after which the sweep begins, or null to begin with the oldest.
+    default HistoryCommand.@Nullable Recorded after() {
+      return null;
+    }
+  }
 
   /// Sizes on disk, in bytes.
   ///

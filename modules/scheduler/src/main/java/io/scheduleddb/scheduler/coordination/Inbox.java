@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -76,6 +77,9 @@ public final class Inbox {
 
     /// Rows were purged. `all` is true if the purge reached its limit, so more rows may remain.
     record Purged(int rows, boolean all) implements ForTasks {}
+
+    /// A purge has kept expired executions, of which `last` has ended last.
+    record Kept(HistoryCommand.Recorded last) implements ForTasks {}
 
     /// A request for `jobs` new jobs has reached the `max_jobs` of a namespace or, if that is null,
     /// the limit of the cluster.

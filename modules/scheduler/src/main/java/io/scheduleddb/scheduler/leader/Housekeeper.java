@@ -16,11 +16,16 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// Once a minute, purges expired data and replicates this node's settings.
 public final class Housekeeper implements LeaderTask {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int PURGE_LIMIT = 1_000;
+
+  /// How often a purge returns to the expired executions that earlier ones have kept, because newer
+  /// ones may have taken their place.
+  private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
   /// The fraction of the storage limit above which the audit log summarizes creates.
   private static final double AUDIT_SHARE = 0.1;
@@ -30,6 +35,14 @@ public final class Housekeeper implements LeaderTask {
   private Instant purgeAt = Instant.MIN;
   private long purgedRows;
 
+  /// Where the next purge continues, so that it doesn't examine the kept executions again.
+  private HistoryCommand.@Nullable Recorded lastKept;
+
+  private Instant recheckAt = Instant.MIN;
+
+  /// Whether the last purge has kept something, and so may have ended before its limit of rows.
+  private boolean hasKept;
+
   public Housekeeper(LeaderContext context, Capacity capacity) {
     this.capacity = capacity;
     this.context = context;
@@ -38,6 +51,7 @@ public final class Housekeeper implements LeaderTask {
   @Override
   public void lead(Inbox.Message.Leading epoch, Instant now) {
     purgeAt = now.plus(INTERVAL);
+    recheckAt = Instant.MIN;
   }
 
   @Override
@@ -81,13 +95,19 @@ public final class Housekeeper implements LeaderTask {
     if (!now.isBefore(purgeAt)) {
       purgeAt = now.plus(INTERVAL);
       replicateSettings();
+      if (!now.isBefore(recheckAt)) {
+        recheckAt = now.plus(RECHECK_INTERVAL);
+        lastKept = null;
+      }
+      hasKept = false;
       SchedulerOptions options = context.options();
       Command purge =
           new HistoryCommand.PurgeHistory(
               now.minus(options.retention()),
               now.minus(IdempotencyKey.RETENTION),
               PURGE_LIMIT,
-              now.minus(options.auditRetention()));
+              now.minus(options.auditRetention()),
+              lastKept);
       context.commandSender().send(purge);
     }
     return purgeAt;
@@ -96,10 +116,14 @@ public final class Housekeeper implements LeaderTask {
   /// A purge can take several commands, and writes one log message when it is complete.
   @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
-    if (message instanceof Inbox.Message.Purged(int rows, boolean all)) {
-      purgeAt = all ? now : now.plus(INTERVAL);
+    if (message instanceof Inbox.Message.Kept(var last)) {
+      lastKept = last;
+      hasKept = true;
+    } else if (message instanceof Inbox.Message.Purged(int rows, boolean all)) {
+      boolean continues = all || hasKept;
+      purgeAt = continues ? now : now.plus(INTERVAL);
       purgedRows += rows;
-      if (!all && purgedRows > 0) {
+      if (!continues && purgedRows > 0) {
         Event.of("purged").with("rows", purgedRows).info("purged expired data");
         purgedRows = 0;
       }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
@@ -51,19 +52,34 @@ final class JobCreator {
   /// @param drafts the jobs that `proposal` may add, which are in one namespace
   /// @throws ProblemException if the cluster is full, and purging can't change that
   <R> CompletableFuture<R> create(List<JobDraft> drafts, Supplier<CompletableFuture<R>> proposal) {
-    int excess = capacity.check(drafts.size());
+    return add(
+        () -> drafts.getFirst().namespace(),
+        drafts.size(),
+        failure -> mayLackPredecessor(drafts, failure),
+        proposal);
+  }
+
+  /// Like [#create], for a command that lets a declaration's marker count as a job again.
+  <R> CompletableFuture<R> revive(
+      NamespaceName namespace, Supplier<CompletableFuture<R>> proposal) {
+    return add(() -> namespace, 1, _ -> false, proposal);
+  }
+
+  private <R> CompletableFuture<R> add(
+      Supplier<NamespaceName> namespace,
+      int jobs,
+      Predicate<Throwable> isRepeatable,
+      Supplier<CompletableFuture<R>> proposal) {
+    int excess = capacity.check(jobs);
     CompletableFuture<R> reply =
         excess == 0
             ? proposal.get()
-            : makeRoomInCluster(new MakeRoom(null, excess, true), drafts.size())
+            : makeRoomInCluster(new MakeRoom(null, excess, true), jobs)
                 .thenCompose(_ -> proposal.get());
     return reply.exceptionallyCompose(failure ->
-        (isAtMaxJobs(failure) || mayLackPredecessor(drafts, failure))
+        (isAtMaxJobs(failure) || isRepeatable.test(failure))
                 && capacity.options().earlyPurge().isEnabled()
-            ? repeat(
-                new MakeRoom(drafts.getFirst().namespace(), drafts.size(), true),
-                proposal,
-                MAX_REPEATS)
+            ? repeat(new MakeRoom(namespace.get(), jobs, true), proposal, MAX_REPEATS)
             : CompletableFuture.failedFuture(failure));
   }
 

@@ -74,6 +74,7 @@ public final class ReplicatedJobService implements JobService {
   private final JobStore.Reader reader;
   private final JobCapacity capacity;
   private final JobCreator creator;
+  private final JobRestarter restarter;
   private final DueTimes dueTimes;
   private final PauseSettler pauseSettler;
   private final InFlightCalls calls;
@@ -99,6 +100,7 @@ public final class ReplicatedJobService implements JobService {
     this.reader = commandClient.reader();
     this.capacity = capacity;
     this.creator = new JobCreator(capacity, clock);
+    this.restarter = new JobRestarter(commandClient, checks, creator, dueTimes, clock);
     this.dueTimes = dueTimes;
     this.pauseSettler = new PauseSettler(commandClient, dueTimes, checks);
     this.calls = calls;
@@ -491,6 +493,16 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public void previewCancel(Job job) {
     checks.cancel(job);
+  }
+
+  @Override
+  public Job restart(JobId id, @Nullable String reason, Precondition expected) {
+    return restarter.restart(id, reason, expected);
+  }
+
+  @Override
+  public void previewRestart(Job job) {
+    restarter.preview(job);
   }
 
   @Override

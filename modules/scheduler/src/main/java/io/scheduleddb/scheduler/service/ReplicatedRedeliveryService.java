@@ -10,6 +10,7 @@ import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -29,7 +30,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -46,6 +51,10 @@ public record ReplicatedRedeliveryService(
     implements RedeliveryService {
   /// The maximum number of instants that a plan lists.
   private static final int MAX_LISTED = 100;
+
+  /// How long before its end the retention is no longer relied on. The leader's clock may be ahead,
+  /// and a purge can overtake a backfill on its way to the log.
+  private static final Duration EXPIRY_MARGIN = Duration.ofMinutes(1);
 
   @Override
   public Reply.Placed redeliver(
@@ -190,7 +199,7 @@ public record ReplicatedRedeliveryService(
       Precondition condition = from == 0 ? expected : Precondition.none();
       taken += commandClient.submit(id, condition.pinnedTo(span.job), part).count();
     }
-    return new Backfilled(taken, span.times.size() - taken, span.next);
+    return span.result(taken);
   }
 
   @Override
@@ -198,14 +207,18 @@ public record ReplicatedRedeliveryService(
     Span span = span(id, backfill);
     List<Instant> taken = checks.backfill(span.job, span.times, backfill);
     return new Plan(
-        new Backfilled(taken.size(), span.times.size() - taken.size(), span.next),
-        taken.subList(0, Math.min(MAX_LISTED, taken.size())));
+        span.result(taken.size()), taken.subList(0, Math.min(MAX_LISTED, taken.size())));
   }
 
   /// The scheduled instants in a period.
   ///
   /// @param next the first instant beyond the limit, or null if all of them fit
-  private record Span(Job job, List<Instant> times, @Nullable Instant next) {}
+  /// @param completed how many old successes `times` leaves out
+  private record Span(Job job, List<Instant> times, @Nullable Instant next, int completed) {
+    Backfilled result(int taken) {
+      return new Backfilled(taken, times.size() + completed - taken, next);
+    }
+  }
 
   private Span span(JobId id, Backfill backfill) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
@@ -249,26 +262,47 @@ public record ReplicatedRedeliveryService(
         });
   }
 
-  /// Refuses times that may have succeeded although the history no longer shows it.
+  /// Refuses times that may have succeeded although the history no longer shows it. An old success
+  /// that it still shows is left out, because it can expire before the command is applied.
   private Span requireHistory(Span span) {
     Job job = span.job;
-    Instant oldest = clock.instant().minus(retention);
-    JobStore.Reader reader = commandClient.reader();
-    boolean hasExpired =
-        job.createdAt().isBefore(oldest)
-            && span.times.stream()
-                .takeWhile(due -> due.isBefore(oldest))
-                .anyMatch(due ->
-                    reader.outcome(job.number(), due) == null
-                        && reader.openExecutions().entry(job.number(), due) == null);
-    if (!hasExpired) {
+    Duration margin = Collections.min(List.of(EXPIRY_MARGIN, retention.dividedBy(2)));
+    Instant oldest = clock.instant().minus(retention).plus(margin);
+    if (!job.createdAt().isBefore(oldest)) {
       return span;
     }
-    Instant safe = dueTimes.search(job.spec()).next(oldest);
-    throw new ProblemException(
-        Problem.Kind.CONFLICT,
-        "job \"%s\" may have completed some of these times, because its history is kept for only %s; set from to %s or later, or set include_completed to run them anyway"
-            .formatted(job.id(), DurationText.of(retention), safe == null ? oldest : safe));
+    Set<Instant> completed = new HashSet<>();
+    for (Instant due : span.times.stream().takeWhile(oldest::isAfter).toList()) {
+      if (commandClient.reader().outcome(job.number(), due) == Outcome.COMPLETED) {
+        completed.add(due);
+      } else if (isUnknown(job, due)) {
+        throw new ProblemException(
+            Problem.Kind.CONFLICT,
+            "job \"%s\" may have completed some of these times, because its history is kept for only %s; set from to %s or later, or set include_completed to run them anyway"
+                .formatted(job.id(), DurationText.of(retention), earliestSafe(job, due, oldest)));
+      }
+    }
+    List<Instant> rest = span.times.stream().filter(due -> !completed.contains(due)).toList();
+    return new Span(job, rest, span.next, completed.size());
+  }
+
+  private boolean isUnknown(Job job, Instant due) {
+    JobStore.Reader reader = commandClient.reader();
+    return reader.openExecutions().entry(job.number(), due) == null
+        && reader.outcome(job.number(), due) == null;
+  }
+
+  /// Returns the scheduled time that follows the last unknown one, which isn't before `unknown`.
+  private Instant earliestSafe(Job job, Instant unknown, Instant oldest) {
+    Span expired = span(job, unknown, oldest, Backfill.MOST);
+    Instant last =
+        expired.next != null
+            ? oldest
+            : expired.times.reversed().stream()
+                .filter(due -> isUnknown(job, due))
+                .findFirst()
+                .orElse(unknown);
+    return Objects.requireNonNullElse(dueTimes.next(job.spec(), last), oldest);
   }
 
   /// Omits the times whose runs an earlier calendar had placed on other days.
@@ -277,7 +311,8 @@ public record ReplicatedRedeliveryService(
     return new Span(
         span.job,
         span.times.stream().filter(due -> !rules.hasRunOnAnotherDay(span.job, due)).toList(),
-        span.next);
+        span.next,
+        span.completed);
   }
 
   /// Returns how many times each scheduled time counts toward the limits of a request and a
@@ -296,6 +331,6 @@ public record ReplicatedRedeliveryService(
       all.add(next);
       next = search.next(next);
     }
-    return new Span(job, all, next != null && next.isBefore(to) ? next : null);
+    return new Span(job, all, next != null && next.isBefore(to) ? next : null, 0);
   }
 }

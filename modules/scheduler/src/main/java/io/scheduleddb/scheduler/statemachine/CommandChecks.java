@@ -152,6 +152,10 @@ public final class CommandChecks {
     accepted(JobTransitions.cancelRefusal(job, context()));
   }
 
+  public void restart(Job job) {
+    accepted(RestartTransitions.refusal(job));
+  }
+
   public void delete(JobId id) {
     accepted(JobTransitions.deleteRefusal(id, store.reader().job(id), context()));
   }

@@ -63,6 +63,7 @@ public final class GateDetector implements Predicate<String> {
           "LateCompletionTest#theCompletionAppliesDuringARollingUpgrade",
           "OverlapDeadlockTest#aWaitingExecutionBlocksItsKeyDuringARollingUpgrade",
           "RetentionTest#anOpenRedeliveryIsPurgedDuringARollingUpgrade",
+          "LatestExecutionsTest#theyExpireDuringARollingUpgrade",
           "PauseTest#aPauseCoversTheOutageAfterItDuringARollingUpgrade",
           "UncertainCancellationTest#itIsRefusedDuringARollingUpgrade",
           "ExpiredPrefetchTest#itUsesAnAttemptDuringARollingUpgrade",

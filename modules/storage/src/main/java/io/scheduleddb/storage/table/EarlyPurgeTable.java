@@ -48,6 +48,8 @@ public final class EarlyPurgeTable {
       """;
 
   private static final String HAS_LATER = "SELECT 1 FROM ledger WHERE job = ? AND due > ? LIMIT 1";
+  private static final String HAS_LATER_RUN =
+      "SELECT 1 FROM ledger WHERE job = ? AND due > ? AND +outcome IN (0, 1, 2, 6) LIMIT 1";
   private static final String HAS_SINCE =
       "SELECT 1 FROM ledger WHERE job = ? AND recorded_at >= ? ORDER BY due DESC LIMIT 1";
 
@@ -179,6 +181,10 @@ public final class EarlyPurgeTable {
 
   public boolean hasLaterOutcome(long job, Instant due) {
     return session.sql(HAS_LATER).number(job).instant(due).first(Row::number) != null;
+  }
+
+  public boolean hasLaterRun(long job, Instant due) {
+    return session.sql(HAS_LATER_RUN).number(job).instant(due).first(Row::number) != null;
   }
 
   public boolean hasOutcomeSince(long job, Instant since) {

@@ -186,6 +186,16 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public Job restart(JobId id, @Nullable String reason, Precondition expected) {
+    return jobs.shown(jobs.all().restart(id, reason, jobs.require(id, expected)));
+  }
+
+  @Override
+  public void previewRestart(Job job) {
+    jobs.all().previewRestart(job);
+  }
+
+  @Override
   public void previewDelete(JobId id) {
     var _ = jobs.require(id, Precondition.none());
     jobs.all().previewDelete(id);

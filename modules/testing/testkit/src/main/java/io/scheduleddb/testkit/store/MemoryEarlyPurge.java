@@ -236,6 +236,12 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   }
 
   @Override
+  public boolean hasLaterRun(long job, Instant due) {
+    return Tables.of(job, tables.history).entrySet().stream()
+        .anyMatch(each -> each.getKey().due().isAfter(due) && each.getValue().outcome().isRun());
+  }
+
+  @Override
   public boolean hasOutcomeSince(long job, Instant since) {
     return Tables.of(job, tables.history).values().stream()
         .anyMatch(ending -> !ending.recordedAt().isBefore(since));

@@ -2,6 +2,8 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.Purged;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -18,6 +20,10 @@ import java.util.function.Predicate;
 final class MemoryPurge {
   private static final Comparator<Job> OLDEST =
       Comparator.comparing(Job::updatedAt).thenComparingLong(Job::number);
+  private static final Comparator<Recorded> BY_AGE =
+      Comparator.comparing(Recorded::at)
+          .thenComparingLong(Recorded::job)
+          .thenComparing(Recorded::due);
 
   private final Tables tables;
   private final MemoryWriter writer;
@@ -35,7 +41,8 @@ final class MemoryPurge {
       Instant before,
       Instant keysBefore,
       Predicate<Job> isPinned,
-      Predicate<Job> leavesDeclarationMarker) {
+      Predicate<Job> leavesDeclarationMarker,
+      JobStore.Sweep sweep) {
     tables.jobs.values().stream()
         .filter(job ->
             job.status().isFinal()
@@ -53,7 +60,7 @@ final class MemoryPurge {
       }
     }
     if (tables.earliestOutcome.isBefore(before)) {
-      oldExecutions(before);
+      oldExecutions(before, sweep);
     }
     take(
         tables.keys,
@@ -68,16 +75,23 @@ final class MemoryPurge {
     return new Purged(rows, jobs);
   }
 
-  private void oldExecutions(Instant before) {
-    tables.history.entrySet().stream()
-        .filter(each -> each.getValue().recordedAt().isBefore(before))
-        .sorted(
-            Comparator.comparing(
-                    (Map.Entry<ExecutionKey, Tables.Ending> each) -> each.getValue().recordedAt())
-                .thenComparing(Map.Entry::getKey))
-        .map(Map.Entry::getKey)
-        .toList()
-        .forEach(this::execution);
+  private void oldExecutions(Instant before, JobStore.Sweep sweep) {
+    Recorded after = sweep.after();
+    List<Recorded> old =
+        tables.history.entrySet().stream()
+            .filter(each -> each.getValue().recordedAt().isBefore(before))
+            .map(each ->
+                new Recorded(
+                    each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()))
+            .filter(each -> after == null || BY_AGE.compare(each, after) > 0)
+            .sorted(BY_AGE)
+            .limit(limit - rows)
+            .toList();
+    for (Recorded each : old) {
+      if (rows < limit && !sweep.keeps(each)) {
+        execution(new ExecutionKey(each.job(), each.due()));
+      }
+    }
   }
 
   private void finished(Job job, boolean leavesDeclarationMarker) {
@@ -96,9 +110,6 @@ final class MemoryPurge {
   }
 
   private void execution(ExecutionKey it) {
-    if (rows == limit) {
-      return;
-    }
     rows += writer.dependencies().purge(it.job(), it.due(), it.due(), limit - rows);
     take(tables.attempts, tables.attempts(it.job(), it.due(), it.due()).keySet());
     writer.pastSpecs().removeUnused(it.job());

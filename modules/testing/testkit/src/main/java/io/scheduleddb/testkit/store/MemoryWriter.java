@@ -457,8 +457,9 @@ final class MemoryWriter implements JobStore.Writer {
       Instant keysBefore,
       int limit,
       Predicate<Job> isPinned,
-      Predicate<Job> leavesDeclarationMarker) {
+      Predicate<Job> leavesDeclarationMarker,
+      JobStore.Sweep sweep) {
     return new MemoryPurge(tables(), this, limit)
-        .run(before, keysBefore, isPinned, leavesDeclarationMarker);
+        .run(before, keysBefore, isPinned, leavesDeclarationMarker, sweep);
   }
 }

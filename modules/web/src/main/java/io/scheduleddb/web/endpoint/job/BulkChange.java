@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Uniqueness;
@@ -36,16 +37,16 @@ record BulkChange(
   /// @param selected null for a job that the request named by its id
   void apply(JobId id, @Nullable SelectedJob selected) {
     if (selected == null) {
-      apply(id, Precondition.none());
+      apply(id, null, Precondition.none());
     } else {
-      selected.change(jobs, expected -> apply(id, expected));
+      selected.change(jobs, expected -> apply(id, selected.filter(), expected));
     }
   }
 
-  private void apply(JobId id, Precondition expected) {
+  private void apply(JobId id, @Nullable JobFilter filter, Precondition expected) {
     switch (form.action()) {
       case PAUSE -> pauser.pause(id, null, form.holdsRetries(), expected);
-      case RESUME -> pauser.resume(id, expected);
+      case RESUME -> pauser.resume(id, filter, expected);
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
       case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> inFlight.add(jobs.cancel(id, form.reason(), expected));
@@ -71,7 +72,7 @@ record BulkChange(
   /// the deletion of a purged job. The caller has already waited for this node to catch up.
   ///
   /// @param takenKeys the unique keys that earlier jobs of the request would take
-  @Nullable Job check(JobId id, Set<String> takenKeys) {
+  @Nullable Job check(JobId id, @Nullable SelectedJob selected, Set<String> takenKeys) {
     Job job = JobReplaceEndpoints.find(id, jobs, Consistency.LOCAL);
     if (job == null) {
       if (form.action() != BulkForm.Action.DELETE) {
@@ -82,7 +83,7 @@ record BulkChange(
     }
     switch (form.action()) {
       case PAUSE -> request.parts().pauses().previewPause(job);
-      case RESUME -> pauser.previewResume(job);
+      case RESUME -> pauser.previewResume(job, selected == null ? null : selected.filter());
       case TRIGGER -> {
         jobs.previewTrigger(job);
         takeUniqueKey(job, takenKeys);

@@ -122,7 +122,7 @@ public final class BulkEndpoints {
       Set<String> takenKeys = new HashSet<>();
       Consumer<JobId> check =
           id -> {
-            Job job = change.check(id, takenKeys);
+            Job job = change.check(id, selection.matched.get(id), takenKeys);
             if (job == null) {
               return;
             }

@@ -93,9 +93,9 @@ public final class JobControlEndpoints {
       if (mismatch != null) {
         throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, mismatch);
       }
-      pauser.previewResume(job);
+      pauser.previewResume(job, null);
     } else {
-      job = pauser.resume(exchange.id(), exchange.ifMatch());
+      job = pauser.resume(exchange.id(), null, exchange.ifMatch());
     }
     return response(jobs, job, pauser, isDryRun)
         .warning(PauseWarnings.of(exchange, job));

@@ -3,6 +3,7 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -44,8 +45,12 @@ final class JobPauser {
     return job;
   }
 
-  Job resume(JobId id, Precondition expected) {
+  /// @param filter what has selected the job; null if the request names it
+  Job resume(JobId id, @Nullable JobFilter filter, Precondition expected) {
     Job before = JobReplaceEndpoints.find(id, node.scheduling(), Consistency.LINEARIZABLE);
+    if (before != null && restarts(before, filter)) {
+      return node.scheduling().restart(id, reason, expected);
+    }
     PauseService.Forecast forecast =
         before == null ? PauseService.Forecast.NONE : forecast(before, node.clock().instant());
     Job job = node.pauses().resume(id, misfire, reason, expected);
@@ -54,9 +59,20 @@ final class JobPauser {
   }
 
   /// Throws the refusal that a resume would get, and otherwise counts its times.
-  void previewResume(Job job) {
+  void previewResume(Job job, @Nullable JobFilter filter) {
+    if (restarts(job, filter)) {
+      node.scheduling().previewRestart(job);
+      return;
+    }
     node.pauses().previewResume(job);
     add(forecast(job, node.clock().instant()));
+  }
+
+  /// Returns whether a resume restarts a cancelled job. A filter that doesn't ask for such jobs is
+  /// meant for those that the same filter has paused.
+  private static boolean restarts(Job job, @Nullable JobFilter filter) {
+    return job.status() == JobStatus.CANCELLED
+        && (filter == null || filter.statuses().contains(JobStatus.CANCELLED));
   }
 
   private PauseService.Forecast forecast(Job job, Instant at) {

@@ -121,7 +121,10 @@ final class JobWarnings {
                   ? subject + " stays paused until " + job.pause().until()
                   : subject + " is paused and stays paused; resume it to let it run");
       case CANCELLED ->
-          List.of(subject + " is cancelled and won't run again; delete it, then create it again");
+          List.of(
+              job.spec().schedule().recurring()
+                  ? subject + " is cancelled and stays cancelled; resume it to let it run"
+                  : subject + " is cancelled and won't run again; delete it, then create it again");
       case COMPLETED, FAILED, TIMEOUT ->
           List.of(
               "%s has already finished as %s and won't run again; %s"
