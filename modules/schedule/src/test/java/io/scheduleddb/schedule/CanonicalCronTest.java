@@ -36,6 +36,9 @@ class CanonicalCronTest {
         "QUARTZ | 0 0 0 ? * L 2030-2040/5   | 0 0 0 ? * 7 2030-2040/5",
         "QUARTZ | 0 0 0 L-3W * ? *          | 0 0 0 L-3W * ?",
         "SPRING | 0 0 0 ? * */2             | 0 0 0 * * 0,1,3,5",
+        "QUARTZ | 0 0 0/2 * * ?             | 0 0 */2 * * ?",
+        "QUARTZ | 0 0 0-23 * * ?            | 0 0 0-23 * * ?",
+        "SPRING | 0 0 */6 * * *             | 0 0 */6 * * *",
         "SPRING | @hourly                   | 0 0 * * * *",
       })
   void hasOneCanonicalForm(Dialect dialect, String expression, String canonical) {

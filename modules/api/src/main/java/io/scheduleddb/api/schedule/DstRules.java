@@ -16,8 +16,8 @@ public record DstRules(Gap gap, Overlap overlap) {
 
   /// How to handle local times that occur twice because the clock moves back.
   public enum Overlap {
-    /// The job doesn't specify a rule. This means [#TWICE] for a `unix` cron expression whose hour
-    /// field begins with `*`, because such a job is meant to run around the clock. For other
+    /// The job doesn't specify a rule. This means [#TWICE] for a cron expression whose hour field
+    /// begins with `*` or `0/`, because such a job is meant to run around the clock. For other
     /// schedules it means [#ONCE].
     UNSPECIFIED,
     /// Run only the first time.

@@ -272,7 +272,7 @@ public final class JobSchema {
           """
           Whether a cron expression or calendar interval runs once (the first time) or twice for a
           local time that a daylight saving time transition repeats. The default is `once`, or
-          `twice` for a `unix` expression whose hour field begins with `*`\
+          `twice` for a cron expression whose hour field begins with `*` or `0/`\
           """);
 
   public static final JobField<Instant> START_DATE =

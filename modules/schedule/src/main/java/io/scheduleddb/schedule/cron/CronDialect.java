@@ -43,6 +43,12 @@ public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
     return plain;
   }
 
+  /// Returns whether an hour field runs around the clock, as in Debian's cron(8), instead of at
+  /// fixed hours. `0/2` is the usual spelling of `*/2` in Quartz.
+  static boolean isPeriodic(String hours) {
+    return hours.startsWith("*") || hours.startsWith("0/");
+  }
+
   /// Parses a field in which `?` is not allowed.
   static long parseWithoutQuestionMark(CronField field, String list) {
     return field.bits(requireNoQuestionMark(field, list));

@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param hours a bit set
 /// @param months a bit set, starting at bit 1
 /// @param years null for every year
-/// @param followsClock whether the expression is meant to run continuously, as a `unix` expression
-///   is if its hour field starts with `*`. By default, such an expression is due twice when a DST
-///   transition repeats a local time
+/// @param followsClock whether the expression is [periodic][CronDialect#isPeriodic]. By default,
+///   such an expression is due twice when a DST transition repeats a local time
 public record CronTimes(
     long seconds,
     long minutes,

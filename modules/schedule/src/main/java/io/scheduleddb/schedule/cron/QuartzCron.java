@@ -58,7 +58,7 @@ enum QuartzCron implements CronDialect {
         days(fields.get(3), fields.get(5)),
         CronDialect.parseWithoutQuestionMark(MONTH, fields.get(4)),
         fields.size() < 7 ? null : years(fields.get(6)),
-        false);
+        CronDialect.isPeriodic(fields.get(2)));
   }
 
   private static CronDays days(String ofMonth, String ofWeek) {
@@ -95,7 +95,7 @@ enum QuartzCron implements CronDialect {
         .formatted(
             CronWriter.SIXTY.any(times.seconds()),
             CronWriter.SIXTY.any(times.minutes()),
-            CronWriter.HOURS.any(times.hours()),
+            CronWriter.HOURS.list(times.hours(), times.followsClock()),
             ofWeek.equals("*") ? ofMonth : "?",
             CronWriter.MONTHS.any(times.months()),
             ofWeek.equals("*") ? "?" : ofWeek,

@@ -68,7 +68,7 @@ enum SpringCron implements CronDialect {
             false),
         CronDialect.parseWithoutQuestionMark(CronField.MONTH, fields.get(4)),
         null,
-        false);
+        CronDialect.isPeriodic(fields.get(2)));
   }
 
   private static String star(CronField field, String list) {
@@ -83,7 +83,7 @@ enum SpringCron implements CronDialect {
         .formatted(
             CronWriter.SIXTY.any(times.seconds()),
             CronWriter.SIXTY.any(times.minutes()),
-            CronWriter.HOURS.any(times.hours()),
+            CronWriter.HOURS.list(times.hours(), times.followsClock()),
             CronWriter.DATES.anyDays(days.ofMonth(), DAYS),
             CronWriter.MONTHS.any(times.months()),
             week.anyDays(days.ofWeek(), DAYS));

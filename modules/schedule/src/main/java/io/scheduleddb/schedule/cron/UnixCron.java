@@ -6,10 +6,8 @@ import java.util.Map;
 /// The `unix` dialect: minute, hour, day of month, month and day of week, with `L W #`, or a macro.
 /// Modeled on Vixie cron's crontab(5).
 ///
-/// - If both day fields are restricted, a day only needs to match one of them. If either field
-///   begins with `*` or `?`, a day must match both (see the note in crontab(5)).
-/// - If the hour field begins with `*`, the job runs continuously, including both passes of an hour
-///   that a DST transition repeats (see Debian's cron(8)).
+/// If both day fields are restricted, a day only needs to match one of them. If either field begins
+/// with `*` or `?`, a day must match both (see the note in crontab(5)).
 ///
 /// [CronRandomValues] replaces random values (`~`) before parsing.
 enum UnixCron implements CronDialect {
@@ -58,7 +56,7 @@ enum UnixCron implements CronDialect {
         new CronDays(DAYS.ofMonth(fields.get(2)), DAYS.ofWeek(fields.get(4)), either),
         CronField.MONTH.bits(fields.get(3)),
         null,
-        fields.get(1).startsWith("*"));
+        CronDialect.isPeriodic(fields.get(1)));
   }
 
   private static boolean startsWild(String field) {
