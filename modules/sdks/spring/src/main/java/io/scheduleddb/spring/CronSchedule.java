@@ -1,24 +1,19 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.NewJob;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.zone.ZoneOffsetTransition;
-import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 
 /**
- * Converts a Spring cron expression to a job that is due at the same times.
+ * Converts a Spring cron expression to a job that is due at the same times, except that a fixed
+ * hour runs exactly once when the clocks change.
  *
  * <p>The server's {@code spring} dialect is stricter than Spring and has other defaults for
  * daylight saving time. The starter makes up the difference, so it works with every server release.
@@ -49,34 +44,12 @@ final class CronSchedule {
       return Optional.empty();
     }
     NewJob job = NewJob.cron(converted, zone.normalized()).set("cron_dialect", "spring");
-    if (!zone.getRules().isFixedOffset()) {
-      job.set("dst_overlap", "twice");
-      // Spring skips every time that doesn't exist. For a job at a fixed hour, that would lose the
-      // day's run, so such a job keeps the server's default and runs when the clocks change.
-      if (hasPeriodicHours(expression)) {
-        job.set("dst_gap", "skip");
-      }
+    // Spring skips every time that doesn't exist, and runs a repeated one twice. A job at a fixed
+    // hour would lose or repeat the day's run, so it keeps the server's defaults.
+    if (!zone.getRules().isFixedOffset() && hasPeriodicHours(expression)) {
+      job.set("dst_overlap", "twice").set("dst_gap", "skip");
     }
     return Optional.of(job);
-  }
-
-  /** Returns the next time at a fixed hour that is due twice, because the clocks move back. */
-  static Optional<LocalDateTime> nextRepeat(String expression, ZoneId zone, Instant now) {
-    if (hasPeriodicHours(expression)) {
-      return Optional.empty();
-    }
-    CronExpression parsed = CronExpression.parse(expression);
-    ZoneRules rules = zone.getRules();
-    return Stream.iterate(
-            rules.nextTransition(now),
-            Objects::nonNull,
-            each -> rules.nextTransition(each.getInstant()))
-        .limit(2L * CALENDAR_CYCLE_YEARS)
-        .filter(ZoneOffsetTransition::isOverlap)
-        .flatMap(overlap ->
-            Stream.ofNullable(parsed.next(overlap.getDateTimeAfter().minusSeconds(1)))
-                .filter(time -> time.isBefore(overlap.getDateTimeBefore())))
-        .findFirst();
   }
 
   private static boolean hasPeriodicHours(String expression) {

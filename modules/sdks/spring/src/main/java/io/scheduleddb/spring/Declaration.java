@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,21 +60,28 @@ record Declaration(JsonObject fields) {
     return digestOf(renamed).equals(stored.labels().get(DIGEST));
   }
 
-  /** Returns whether release 1.1, which set no DST rules, stored a job for the same attributes. */
-  boolean lacksOnlyDstRules(Job stored) {
-    Map<String, @Nullable Object> without = new HashMap<>(fields.asMap());
-    return without.keySet().removeAll(CronSchedule.DST_FIELDS)
-        && digestOf(without).equals(stored.labels().get(DIGEST));
-  }
-
-  /** Returns the change that adds the DST rules, and keeps an operator's other changes. */
-  JobChange dstRules(Job stored, String version) {
-    JobChange change = new JobChange().label(DIGEST, digest()).label(VERSION, version);
-    if (stored.json().string("cron_expression").equals(fields.string("cron_expression"))) {
-      CronSchedule.DST_FIELDS.forEach(
-          name -> fields.string(name).ifPresent(rule -> change.set(name, rule)));
+  /**
+   * Returns the change that updates the DST rules and keeps an operator's other changes, if an
+   * earlier release of the starter stored the job for the same attributes.
+   */
+  Optional<JobChange> upgrade(Job stored, String version) {
+    JobChange change = new JobChange();
+    Map<String, @Nullable Object> earlier = new HashMap<>(fields.asMap());
+    if (earlier.putIfAbsent("dst_overlap", "twice") == null) {
+      // Releases 1.2 to 1.5 ran a fixed hour twice.
+      change.remove("dst_overlap");
+    } else if (earlier.containsKey("dst_gap")) {
+      // Release 1.1 set no DST rules.
+      earlier.keySet().removeAll(CronSchedule.DST_FIELDS);
+      if (stored.json().string("cron_expression").equals(fields.string("cron_expression"))) {
+        CronSchedule.DST_FIELDS.forEach(
+            name -> fields.string(name).ifPresent(rule -> change.set(name, rule)));
+      }
     }
-    return change;
+    return digestOf(earlier).equals(stored.labels().get(DIGEST))
+        ? Optional.of(
+            change.label(DIGEST, digest()).label(VERSION, version).label(REPLACED, history(stored)))
+        : Optional.empty();
   }
 
   /** Returns the job with its labels. */
@@ -86,13 +94,16 @@ record Declaration(JsonObject fields) {
 
   /** Returns the job with its labels, which record the declaration that it replaces. */
   NewJob replacing(Job stored, ApplicationQueue owner, String version) {
-    String earlier =
-        Stream.concat(Stream.ofNullable(stored.labels().get(DIGEST)), replaced(stored))
-            .map(Declaration::shortened)
-            .distinct()
-            .limit(MAX_REPLACED)
-            .collect(Collectors.joining("."));
-    return job(owner, version).label(REPLACED, earlier);
+    return job(owner, version).label(REPLACED, history(stored));
+  }
+
+  /** Returns the short digests of a job's current and earlier declarations. */
+  private static String history(Job stored) {
+    return Stream.concat(Stream.ofNullable(stored.labels().get(DIGEST)), replaced(stored))
+        .map(Declaration::shortened)
+        .distinct()
+        .limit(MAX_REPLACED)
+        .collect(Collectors.joining("."));
   }
 
   private static Stream<String> replaced(Job stored) {

@@ -6,7 +6,6 @@ import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,27 +66,12 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
       declarations.declare(
           DeclaredJobs.of(methods.jobs(), methods.disabled(), client.payloadCodec()));
       scheduledMethods = methods.scheduled();
-      scheduledMethods.forEach(this::warnIfRepeated);
       beans.getBean(HiddenMethods.class).watch(beans);
     }
     handlers.putAll(methods.handlers());
     beans
         .getBeanProvider(HandlerDecorator.class)
         .forEach(each -> handlers.replaceAll(each::decorate));
-  }
-
-  private void warnIfRepeated(ListedTasks.Entry method) {
-    // A customizer may have chosen to run it once.
-    Declaration declared = declarations.declared().enabled().get(method.jobId());
-    if (declared != null && "twice".equals(declared.fields().value("dst_overlap"))) {
-      method
-          .attributes()
-          .unchosenRepeat(Instant.now())
-          .ifPresent(time ->
-              LOG.warn(
-                  "%s will run twice at %s, because the clocks move back, as it would with @Scheduled. Set dstOverlap to \"once\" or \"twice\" in its @ScheduledJob"
-                      .formatted(method.method(), time)));
-    }
   }
 
   @Override

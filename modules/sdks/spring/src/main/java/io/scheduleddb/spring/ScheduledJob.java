@@ -34,7 +34,7 @@ public @interface ScheduledJob {
 
   /**
    * How often a time of {@link #cron} runs when the clocks move back and repeat it: {@code once} or
-   * {@code twice}. The default is twice, as in Spring, with a warning for a job at a fixed hour.
+   * {@code twice}. The default is once for a job at a fixed hour, and twice for a periodic one.
    */
   String dstOverlap() default "";
 

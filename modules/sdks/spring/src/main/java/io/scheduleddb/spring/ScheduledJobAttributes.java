@@ -3,8 +3,6 @@ package io.scheduleddb.spring;
 import io.scheduleddb.client.NewJob;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -79,14 +77,6 @@ final class ScheduledJobAttributes {
             fixedRate.isEmpty()
                 ? NewJob.fixedDelay(duration("fixedDelay", fixedDelay))
                 : NewJob.every(duration("fixedRate", fixedRate)).set("anchor", ANCHOR)));
-  }
-
-  /** Returns the next time at which the job would run twice without having asked for that. */
-  Optional<LocalDateTime> unchosenRepeat(Instant now) {
-    String cron = placeholders.apply(annotation.cron());
-    return cron.isEmpty() || !placeholders.apply(annotation.dstOverlap()).isEmpty()
-        ? Optional.empty()
-        : CronSchedule.nextRepeat(cron, zone(placeholders.apply(annotation.zone())), now);
   }
 
   /**

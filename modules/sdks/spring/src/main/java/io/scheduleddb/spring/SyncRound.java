@@ -4,6 +4,7 @@ import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.ExecutionFilter;
 import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobChange;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.RequestOption;
@@ -148,9 +149,10 @@ final class SyncRound {
   }
 
   private Job redeclared(Declaration declaration, Job job) {
-    boolean isUpgrade = declaration.lacksOnlyDstRules(job);
+    Optional<JobChange> upgrade = declaration.upgrade(job, declared.version());
     // A new schedule revives a cancelled job, which only a deployment of that schedule may do.
-    if (job.status() == JobStatus.CANCELLED && (isUpgrade || trigger == Trigger.PERIODIC)) {
+    if (job.status() == JobStatus.CANCELLED
+        && (upgrade.isPresent() || trigger == Trigger.PERIODIC)) {
       return job;
     }
     if (!mayReplace(declaration, job)) {
@@ -161,10 +163,8 @@ final class SyncRound {
       return job;
     }
     Job updated =
-        isUpgrade
-            ? client
-                .jobs()
-                .change(job.id(), declaration.dstRules(job, declared.version()), unchanged(job))
+        upgrade.isPresent()
+            ? client.jobs().change(job.id(), upgrade.get(), unchanged(job))
             : client
                 .jobs()
                 .replace(

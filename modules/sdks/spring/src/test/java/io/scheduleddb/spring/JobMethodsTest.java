@@ -12,13 +12,10 @@ import io.scheduleddb.client.Task;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
@@ -133,7 +130,7 @@ class JobMethodsTest {
   }
 
   static class Nightly {
-    @ScheduledJob(id = "once", cron = "0 30 2 * * *", zone = "Europe/Berlin", dstOverlap = "once")
+    @ScheduledJob(id = "once", cron = "0 30 2 * * *", zone = "Europe/Berlin", dstOverlap = "twice")
     void run() {}
   }
 
@@ -210,27 +207,24 @@ class JobMethodsTest {
   }
 
   @Test
-  void aJobInTheRepeatedHourCanRunOnce() {
+  void aJobInTheRepeatedHourCanRunTwice() {
     assertEquals(
-        "once",
+        "twice",
         find(Nightly.class).jobs().get("once").toJson(PayloadCodec.plain()).value("dst_overlap"));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "0 30 2 * * *,Europe/Berlin,2027-10-31T02:30",
-    "0 0 1 * * SUN,America/New_York,2027-11-07T01:00",
-    "0 0 2 25 10 *,Europe/Berlin,2037-10-25T02:00",
-    "0 0 3 * * *,Europe/Berlin,",
-    "0 30 2 * * MON-FRI,Europe/Berlin,",
-    "0 30 * * * *,Europe/Berlin,",
-    "@hourly,Europe/Berlin,",
-    "0 30 2 * * *,UTC,"
+    "0 30 2 * * *,Europe/Berlin,",
+    "@daily,Europe/Berlin,",
+    "0 30 * * * *,Europe/Berlin,twice",
+    "0 */15 0-6 * * *,Europe/Berlin,twice",
+    "@hourly,Europe/Berlin,twice",
+    "@hourly,UTC,"
   })
-  void onlyAFixedHourThatRepeatsIsWorthAWarning(String cron, ZoneId zone, LocalDateTime repeated) {
-    assertEquals(
-        Optional.ofNullable(repeated),
-        CronSchedule.nextRepeat(cron, zone, Instant.parse("2027-01-01T00:00:00Z")));
+  void onlyAPeriodicHourRunsTwice(String cron, ZoneId zone, String overlap) {
+    NewJob job = CronSchedule.job(cron, zone).orElseThrow();
+    assertEquals(overlap, job.toJson(PayloadCodec.plain()).value("dst_overlap"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +56,7 @@ class CronComparisonIT {
           0 5/90 * * * ?    | 2027-01-01T00:10Z | 2027-01-01T01:05Z | 2027-01-01T02:05Z
           @HOURLY           | 2027-10-31T00:10Z | 2027-10-31T01:00Z | 2027-10-31T02:00Z
           0 */15 * * * *    | 2027-10-31T00:40Z | 2027-10-31T00:45Z | 2027-10-31T01:00Z
-          0 30 2 * * *      | 2027-10-31T00:00Z | 2027-10-31T00:30Z | 2027-10-31T01:30Z
+          0 30 2 * * *      | 2027-10-31T00:00Z | 2027-10-31T00:30Z | 2027-11-01T01:30Z
           0 30 * * * *      | 2027-03-28T00:00Z | 2027-03-28T00:30Z | 2027-03-28T01:30Z
           0 30 2 * * *      | 2027-03-28T00:00Z | 2027-03-28T01:00Z | 2027-03-29T00:30Z
           0 30 2/24 * * *   | 2027-03-28T00:00Z | 2027-03-28T01:00Z | 2027-03-29T00:30Z
@@ -111,16 +112,24 @@ class CronComparisonIT {
       assertEquals(null, spring.next(after));
       return;
     }
+    boolean runsOnce = job.get().toJson(PayloadCodec.plain()).value("dst_overlap") == null;
     ZonedDateTime previous = after;
     for (Instant instant : preview(job.get(), after.toInstant())) {
       ZonedDateTime ours = instant.atZone(after.getZone());
       ZonedDateTime theirs = spring.next(previous);
+      while (runsOnce && theirs != null && isRepeated(theirs) && theirs.isBefore(ours)) {
+        theirs = spring.next(theirs);
+      }
       boolean isExtra = theirs == null || ours.isBefore(theirs);
       if (!(isExtra && isLostBySpring(spring, ours))) {
         assertEquals(theirs, ours);
       }
       previous = ours;
     }
+  }
+
+  private static boolean isRepeated(ZonedDateTime time) {
+    return !time.withEarlierOffsetAtOverlap().equals(time);
   }
 
   /// Returns whether this run replaces one at a time that doesn't exist.

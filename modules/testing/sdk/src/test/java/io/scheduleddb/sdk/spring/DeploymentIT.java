@@ -169,9 +169,13 @@ class DeploymentIT {
 
   @Test
   void upgradingTheStarterKeepsAnOperatorsChanges() throws Exception {
-    jobs.create(storedByRelease11().description("edited"));
+    NewJob storedByRelease15 =
+        storedByRelease11()
+            .set("dst_overlap", "twice")
+            .label("spring-declaration", "9b3a88c3a095a9b1a1360b4621880eaa");
+    jobs.create(storedByRelease15.description("edited"));
     awaitHealth(deploy(OLD), "jobsSynchronized=true");
-    assertEquals("twice", report().json().value("dst_overlap"));
+    assertEquals("once", report().json().value("dst_overlap"));
     assertEquals("edited", report().json().value("description"));
   }
 

@@ -17,7 +17,6 @@ import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.spring.JobHandler;
 import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
 import io.scheduleddb.spring.ScheduledDbJobs;
-import io.scheduleddb.spring.ScheduledJob;
 import io.scheduleddb.spring.TransactionalSteps;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -103,12 +102,6 @@ class ImplicitStepsIT {
 
     @Transactional(readOnly = true, timeout = 1)
     void report() {}
-
-    @ScheduledJob(cron = "0 30 2 * * *", zone = "Europe/Berlin")
-    void nightly() {}
-
-    @ScheduledJob(cron = "0 30 2 * * *", zone = "Europe/Berlin", dstOverlap = "twice")
-    void chosen() {}
   }
 
   interface Entries extends Repository<LedgerApplication.LedgerEntry, String> {
@@ -266,11 +259,9 @@ class ImplicitStepsIT {
             "Every step runs in a transaction",
             "changes a JPA entity without saving it",
             "attribute readOnly of",
-            "attribute timeout of",
-            "will run twice")) {
+            "attribute timeout of")) {
       assertEquals(1, StringUtils.countOccurrencesOf(log.getAll(), warning), warning);
     }
-    assertTrue(log.getAll().contains("Accounts.nightly will run twice"));
   }
 
   @Test
