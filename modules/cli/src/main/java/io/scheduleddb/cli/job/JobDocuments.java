@@ -38,6 +38,19 @@ public final class JobDocuments {
     return JsonDocuments.without(job, JobSchema.SHOWN);
   }
 
+  /// Removes a cron job's `dst_overlap` if it follows from the expression, so that another
+  /// expression doesn't inherit it. The canonical form of a periodic hour field begins with `*`.
+  static JsonObject withoutDefaultDstOverlap(JsonObject job) {
+    String[] fields = JsonFields.text(job, "cron_normalized").split(" ", -1);
+    if (fields.length < 5) {
+      return job;
+    }
+    String standard = fields[fields.length == 5 ? 1 : 2].startsWith("*") ? "twice" : "once";
+    return JsonFields.text(job, "dst_overlap").equals(standard)
+        ? JsonDocuments.without(job, List.of("dst_overlap"))
+        : job;
+  }
+
   /// Warns if the definition of a job that will run describes it as paused.
   public static void warnIfPaused(JsonObject job, Terminal terminal) {
     boolean hasFlag = JsonFields.isTrue(job, "paused");

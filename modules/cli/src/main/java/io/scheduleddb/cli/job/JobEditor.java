@@ -33,7 +33,9 @@ final class JobEditor {
     String id = JobIds.of(invocation.arguments().getFirst());
     RequestUrl url = RequestUrl.of("jobs", id);
     ServerResponse stored = invocation.server().get(url);
-    String old = YamlDocuments.write(JobDocuments.editable(stored.body()));
+    String old =
+        YamlDocuments.write(
+            JobDocuments.editable(JobDocuments.withoutDefaultDstOverlap(stored.body())));
     Terminal terminal = invocation.terminal();
     String text = HINT + old;
     while (true) {

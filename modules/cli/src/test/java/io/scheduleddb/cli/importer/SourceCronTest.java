@@ -103,11 +103,41 @@ class SourceCronTest {
       ZoneId zone = syntax == CronSyntax.QUARTZ ? UTC : BERLIN;
       Instant after = transitions.get(i % 2).plusSeconds(random.nextInt(7_200));
       Map<String, String> fields = CronTranslation.fields(source, zone);
-      assertEquals(
-          source.next(after, zone, 8),
-          serverTimes(fields, after),
-          text + " " + fields + " " + after);
+      List<Instant> theirs = source.next(after, zone, 8);
+      List<Instant> ours = serverTimes(fields, after);
+      if (syntax != CronSyntax.VIXIE && !fields.containsKey("dst_overlap")) {
+        theirs = theirs.stream().filter(time -> !isRepeated(time, zone)).toList();
+        ours = ours.stream().filter(time -> !isRepeated(time, zone)).toList();
+        int common = Math.min(theirs.size(), ours.size());
+        theirs = theirs.subList(0, common);
+        ours = ours.subList(0, common);
+      }
+      assertEquals(theirs, ours, text + " " + fields + " " + after);
     }
+  }
+
+  private static boolean isRepeated(Instant time, ZoneId zone) {
+    return !time.atZone(zone).withEarlierOffsetAtOverlap().toInstant().equals(time);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VIXIE, 30 2 * * *, 1",
+    "VIXIE, 30 * * * *, 2",
+    "ROBFIG, 30 2 * * *, 1",
+    "ROBFIG, 30 * * * *, 2",
+    "ROBFIG, 30 */2 * * *, 2",
+    "EVENTBRIDGE, 30 2 * * ? *, 1",
+    "EVENTBRIDGE, 30 0/1 * * ? *, 2",
+  })
+  void aFixedHourRunsOnceAndAPeriodicOneTwice(CronSyntax syntax, String text, long runs) {
+    Instant first = Instant.parse("2027-10-31T00:30:00Z");
+    Map<String, String> fields = CronTranslation.fields(SourceCron.ofMinutes(text, syntax), BERLIN);
+    assertEquals(
+        runs,
+        serverTimes(fields, first.minusSeconds(1)).stream()
+            .filter(List.of(first, first.plusSeconds(3_600))::contains)
+            .count());
   }
 
   private static List<Instant> serverTimes(Map<String, String> fields, Instant after) {

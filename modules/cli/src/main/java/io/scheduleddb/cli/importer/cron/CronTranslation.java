@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Translates another scheduler's cron expression to the job fields that have the same meaning.
+/// Only the hour that repeats when the clocks move back can differ.
 public final class CronTranslation {
   private CronTranslation() {}
 
@@ -29,7 +30,8 @@ public final class CronTranslation {
       if (cron.followsWallClock() || cron.syntax.isQuartzLike()) {
         fields.put("dst_gap", "skip");
       }
-      if (cron.followsWallClock()) {
+      // A job at a fixed time runs once, even if its source would repeat it.
+      if (cron.followsWallClock() && cron.hasWildcardTime()) {
         fields.put("dst_overlap", "twice");
       }
     }

@@ -103,8 +103,12 @@ public final class SourceCron {
 
   /// Returns whether nonexistent times are skipped and repeated times run twice.
   boolean followsWallClock() {
-    return syntax == CronSyntax.ROBFIG
-        || (syntax == CronSyntax.VIXIE && (minutes.isWildcard() || hours.isWildcard()));
+    return syntax == CronSyntax.ROBFIG || (syntax == CronSyntax.VIXIE && hasWildcardTime());
+  }
+
+  /// Returns whether the entry runs at every minute or every hour, rather than at fixed times.
+  boolean hasWildcardTime() {
+    return minutes.isWildcard() || hours.isWildcard();
   }
 
   private Stream<SourceCronField> fields() {
