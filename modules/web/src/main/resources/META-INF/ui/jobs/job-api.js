@@ -28,6 +28,14 @@ export class EditConflict extends Error {
   }
 }
 
+/**
+ * Returns the `dst_overlap` of a job that sets none. The canonical form of a periodic hour field begins with `*`.
+ * @param {Api.Job} job
+ */
+function defaultOverlap({ cron_normalized: cron, cron_dialect: dialect = 'unix' }) {
+  return cron?.split(' ')[dialect === 'unix' ? 1 : 2]?.startsWith('*') ? 'twice' : 'once';
+}
+
 /** @type {(id: string, namespace?: string) => Promise<StoredJob>} */
 export async function loadJob(id, namespace) {
   const [{ json }, schema] = await Promise.all([exchange('GET', pathOf({ namespace }, jobPath(id))), loadJobSchema()]);
@@ -37,7 +45,7 @@ export async function loadJob(id, namespace) {
   if (job.dst_gap === 'run_after') {
     settings.delete('dst_gap');
   }
-  if (job.dst_overlap === 'once' && job.interval) {
+  if (job.dst_overlap === defaultOverlap(job)) {
     settings.delete('dst_overlap');
   }
   // A worker job has no call that could time out, so its timeout is a placeholder.
@@ -122,8 +130,14 @@ function send({ job, settings }, edited, headers, transport) {
   // A merge patch can't replace a payload that is an object: it drops null members and doesn't reorder the others.
   const payload = edited.get('payload');
   const replacesPayload = payload !== settings.get('payload') && payload?.startsWith('{');
+  // The job may store a DST rule that the form hides because it is the default. A new expression doesn't inherit it.
+  const before = new Map(settings);
+  const isNewCron = settings.has('cron_expression') && edited.get('cron_expression') !== before.get('cron_expression');
+  if (isNewCron && !edited.has('dst_overlap')) {
+    before.set('dst_overlap', JSON.stringify(job.dst_overlap));
+  }
   // A patch would keep the hidden timeout of a worker job.
   return replacesPayload || settings.has('handler') !== edited.has('handler')
     ? transport('PUT', path, objectText(edited), headers)
-    : transport('PATCH', path, mergePatch(settings, edited), headers);
+    : transport('PATCH', path, mergePatch(before, edited), headers);
 }
