@@ -148,13 +148,15 @@ public final class JobAdmission {
 
   private List<String> scheduleWarnings(JobDraft draft, Instant now) {
     if (draft.get(JobSchema.EXCLUDE_POLICY, JobExclusions.Policy.SKIP) == JobExclusions.Policy.SKIP
-        && draft.get(JobSchema.CRON_EXPRESSION) == null) {
+        && draft.get(JobSchema.CRON_EXPRESSION) == null
+        && !ExcludedPeriods.concerns(draft)) {
       return List.of();
     }
     try {
       // Checking the jitter is expensive, and it affects none of these warnings.
       JobSpec spec = spec(draft.with(JobSchema.JITTER, null), now);
       List<String> warnings = new ArrayList<>(WeekendMoves.warnings(spec, dueTimes, now));
+      warnings.addAll(ExcludedPeriods.warnings(draft, spec, dueTimes, now));
       if (spec.schedule() instanceof Schedule.Cron cron) {
         warnings.addAll(ScheduleCalculator.warnings(cron, spec.id()));
       }

@@ -27,9 +27,6 @@ final class JobWarnings {
   private static final Pattern UUID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
 
-  /// A day of the month such as `LW` or `15W`, which moves around weekends but not holidays.
-  private static final Pattern NEAREST_WEEKDAY = Pattern.compile("(?i)[\\dL]W\\b");
-
   private JobWarnings() {}
 
   /// Returns the warnings that follow from a job's fields.
@@ -49,12 +46,6 @@ final class JobWarnings {
         && draft.get(JobSchema.EXCLUDE) == null
         && draft.get(JobSchema.EXCLUDE_CALENDARS) == null) {
       warnings.add("exclude_policy has no effect without exclude or exclude_calendars");
-    }
-    if (draft.get(JobSchema.EXCLUDE_POLICY) == null
-        && !draft.get(JobSchema.EXCLUDE_CALENDARS, List.of()).isEmpty()
-        && NEAREST_WEEKDAY.matcher(draft.get(JobSchema.CRON_EXPRESSION, "")).find()) {
-      warnings.add(
-          "W in cron_expression avoids only weekends, so a run is skipped if a calendar excludes its day; set exclude_policy to previous_day or next_day, or to skip if that is intended");
     }
     if (draft.get(JobSchema.LABELS, Map.of()).containsKey(ParentLink.LABEL)) {
       warnings.add(
