@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
@@ -174,6 +175,32 @@ class DeclarationMarkerTest {
 
     assertTrue(Declarations.wasCreatedEnded(put(first)));
     assertEquals(job("second"), put(second));
+  }
+
+  @Test
+  void aPutThatIsRepeatedAfterTheRetentionDoesNotRunAgain() {
+    JobDraft welcome = once("welcome", 5);
+    put(welcome);
+    passRetention();
+    assertNull(job("welcome"));
+
+    for (int start = 0; start < 2; start++) {
+      assertTrue(Declarations.wasCreatedEnded(put(welcome)));
+      simulation.advance(TWO_MINUTES);
+      assertEquals(List.of(), simulation.outcomes("welcome"));
+      passRetention();
+    }
+  }
+
+  @Test
+  void aLatePutRunsWithinTheRetentionOrItsOwnMaximumAge() {
+    passRetention();
+    put(once("recent", 2 * 86_400));
+    put(once("imported", 5).with(JobSchema.MISFIRE_MAX_AGE, Duration.ofDays(365)));
+    simulation.advance(TWO_MINUTES);
+
+    assertEquals(Outcome.COMPLETED, simulation.job("recent").lastOutcome());
+    assertEquals(Outcome.COMPLETED, simulation.job("imported").lastOutcome());
   }
 
   @Test

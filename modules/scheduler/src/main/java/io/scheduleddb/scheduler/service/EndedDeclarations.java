@@ -25,9 +25,10 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
     }
     return switch (spec.schedule()) {
       case Schedule.Once once ->
-          ((stored == null ? draft.isDeclaration() : stored.isDeclarationMarker())
-                  && isPast(spec, once.due(), now))
-              || (stored != null && wasPostponedFrom(once.due(), stored));
+          stored == null
+              ? isNewJobPast(draft, spec, once.due(), now)
+              : (stored.isDeclarationMarker() && isPast(spec, once.due(), now))
+                  || wasPostponedFrom(once.due(), stored);
       case Schedule.After after ->
           draft.isDeclaration()
               && after.predecessors().stream()
@@ -41,6 +42,13 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
           Schedule.Recurrence _ ->
           draft.isDeclaration() && (isUsedUp(spec, stored) || hasRunOut(draft, spec, now));
     };
+  }
+
+  /// Any `PUT` can be a repetition, but one with `misfire_max_age` states how old its time may be.
+  private boolean isNewJobPast(JobDraft draft, JobSpec spec, Instant due, Instant now) {
+    return draft.isDeclaration()
+        ? isPast(spec, due, now)
+        : draft.get(JobSchema.MISFIRE_MAX_AGE) == null && due.isBefore(now.minus(retention));
   }
 
   /// Returns whether a declared job has finished at a later time than its file still states.
