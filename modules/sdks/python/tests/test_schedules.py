@@ -57,6 +57,22 @@ def test_a_disabled_schedule_is_paused_until_it_is_enabled(app, scheduled_db):
     assert not deploy(scheduled_db, version("0 1 * * *"))["paused"]
 
 
+def test_enabling_a_schedule_runs_none_of_the_times_that_passed(app, scheduled_db):
+    deploy(scheduled_db, version("0 1 * * *"))
+    with version("0 1 * * *", enabled=False).worker():
+        until(lambda: app.jobs.get("nightly")["paused"])
+    scheduled_db.apps = []
+    scheduled_db.advance("3d")
+
+    runs = []
+    enabled = App("shop")
+    enabled.schedule("0 1 * * *", name="nightly")(lambda: runs.append(1))
+    deploy(scheduled_db, enabled)
+    assert not runs
+    scheduled_db.advance("1d")
+    assert len(runs) == 1
+
+
 def test_an_invalid_schedule_and_a_foreign_job_are_reported(app, scheduled_db):
     with pytest.raises(ScheduledDbError, match='"nightly" was rejected'):
         deploy(scheduled_db, version("0 25 * * *"))
