@@ -210,7 +210,14 @@ public final class Scheduler {
             jobLocks.calls(),
             clock,
             admission,
-            new JobMonitor(store.reader(), options.slots(), clock, dispatcher::vitals));
+            new JobMonitor(
+                store.reader(),
+                options.slots(),
+                clock,
+                dispatcher::vitals,
+                () -> replicator.view().leads(),
+                jobLocks,
+                workerPolls));
     firstFreeTime = jobs::firstFreeTime;
     ReplicatedPauseService pauses =
         new ReplicatedPauseService(commandClient, checks, dueTimes, clock);
@@ -322,7 +329,7 @@ public final class Scheduler {
             new DependentUnblocker(context, processor::isCrowded),
             new PauseTimer(context),
             new LeaseTimer(context, retries, workerPolls),
-            new NotificationSender(context, capacity),
+            new NotificationSender(context, capacity, workerPolls),
             processor,
             new CalendarRescheduler(context),
             new HealthWatch(context, workerPolls),

@@ -24,6 +24,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import io.scheduleddb.scheduler.notification.NotificationOrigin;
 import io.scheduleddb.testkit.cluster.Json;
@@ -244,6 +245,7 @@ class AlertNotificationTest {
         new NotificationJobFactory(
             simulation.store().reader(),
             new JobLocks(),
+            new WorkerPolls(),
             NotificationOrigin.of(SchedulerOptions.Notifications.NONE),
             null);
     String url = String.valueOf(pagerDuty("key").destination().text());

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.DroppedTimes;
@@ -15,16 +16,20 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.store.HealthStore;
+import io.scheduleddb.api.store.HealthStore.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,7 +55,13 @@ class HealthStoreTest extends StoreContract {
   }
 
   private List<SlotEntry> candidates(Instant horizon, Set<String> skipped) {
-    var selection = new HealthStore.Selection(at(100), horizon, skipped, SLOT_MILLIS, 2);
+    return candidates(
+        horizon, skipped.stream().collect(Collectors.toMap(q -> q, _ -> Scope.NONE)), Set.of());
+  }
+
+  private List<SlotEntry> candidates(
+      Instant horizon, Map<String, Scope> scopes, Set<String> excused) {
+    var selection = new HealthStore.Selection(at(100), horizon, scopes, excused, SLOT_MILLIS, 2);
     List<SlotEntry> found = new ArrayList<>();
     for (HealthStore.Section section : HealthStore.Section.values()) {
       SlotEntry after = null;
@@ -112,6 +123,46 @@ class HealthStoreTest extends StoreContract {
     });
 
     assertEquals(due, candidates(at(100), Set.of("")));
+  }
+
+  @Test
+  void onlyOldRetriesAndWorkForHandlersThatAreNotExcusedAreSuspects() {
+    var rules = new JobNotifications(new NotificationRule(1, null, null), null);
+    var placement = new QueuePlacement("q", QueuePlacement.USUAL_PRIORITY, null);
+    JobSpec spec = StoreSamples.once(1).spec();
+    insert(
+        StoreSamples.job(1, spec.copy(it -> {
+          it.placement = placement;
+          it.notifications = rules;
+        })),
+        StoreSamples.job(2, StoreSamples.once(2).spec().copy(it -> it.placement = placement)));
+    SlotEntry retry = entry(QUEUED, 1, 1, 2);
+    SlotEntry ready = entry(QUEUED, 1, 2, 1);
+    SlotEntry limited = entry(QUEUED, 1, 3, 1);
+    SlotEntry recent = entry(QUEUED, 1, 50, 2);
+    SlotEntry withoutRule = entry(QUEUED, 2, 1, 2);
+    QueueTicket ticket =
+        QueueTicket.ahead(ready, placement, at(2), false)
+            .with(new QueueTicket.Work("h", null))
+            .holdingKey();
+    List<SlotEntry> all = List.of(retry, ready, limited, recent, withoutRule);
+    write(writer -> {
+      all.forEach(writer::put);
+      writer.queues().put(ticket);
+    });
+
+    Instant horizon = at(49).plus(JobHealth.PATIENCE);
+    assertEquals(all, candidates(horizon, Map.of(), Set.of()));
+    assertEquals(List.of(), candidates(horizon, Map.of("q", Scope.NONE), Set.of()));
+    assertEquals(
+        List.of(retry, ready, withoutRule),
+        candidates(horizon, Map.of("q", Scope.SUSPECTS), Set.of()));
+    assertEquals(
+        List.of(retry, withoutRule),
+        candidates(horizon, Map.of("q", Scope.SUSPECTS), Set.of(HealthStore.handlerOf(ticket))));
+    assertEquals(
+        List.of(retry, ready),
+        candidates(horizon, Map.of("q", Scope.SUSPECTS_WITH_RULE), Set.of()));
   }
 
   @Test

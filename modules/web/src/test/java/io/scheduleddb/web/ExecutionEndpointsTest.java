@@ -83,7 +83,16 @@ final class ExecutionEndpointsTest {
   }
 
   @Test
-  void aWorkerJobWaitsForAWorkerUnlessItsQueueCanBeTheCause() {
+  void aLimitThatIsNotReachedIsNotBlamed() {
+    admin.expect(201, "PUT", "/queues/q", "{'concurrency':50}");
+    admin.expect(201, "POST", "/jobs", "{'id':'w','delay':'0s','queue':'q','handler':'h'}");
+    admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'worker'");
+    admin.expect(200, "POST", "/deliveries/pause", "");
+    admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'deliveries_paused'");
+  }
+
+  @Test
+  void aWorkerJobWaitsForAWorkerUnlessItsQueueIsTheCause() {
     admin.expect(201, "POST", "/jobs", "{'id':'w','delay':'0s','queue':'q','handler':'h'}");
     admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'worker'");
     admin.expect(200, "GET", "/jobs/w/executions/" + NOW, "", "'waiting_for':'worker'");

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Crosses each [Situation] with webhooks, callbacks and workers, and with hourly, nightly and
-/// monthly schedules. Work that has stopped is reported with its cause within a day, and correct
-/// slow work stays quiet.
+/// Crosses each [Situation] with webhooks, callbacks and workers, and with hourly, nightly, monthly
+/// and one-time jobs. A schedule that has stopped is reported with its cause within a day, and
+/// correct slow work stays quiet unless it costs a time and takes a day. A one-time job is reported
+/// only if its delay can't be intended.
 ///
 /// Whether the work was done follows from what its handlers saw, and the cause from what the test
 /// did. The product's own explanations are only checked against that.
@@ -64,7 +66,26 @@ class LateWorkTest extends HealthFixture {
     for (int step = 0; step < STEPS && !schedules.isEmpty(); step++) {
       step(situation, step);
     }
-    schedules.values().forEach(it -> assertAll(it.namespace, () -> judge(it, situation.cause)));
+    schedules.values().forEach(it -> assertAll(it.namespace, () -> judgeAtEnd(it, situation)));
+  }
+
+  private static void judgeAtEnd(WatchedSchedule it, Situation situation) {
+    if (it.period == Period.ONCE) {
+      assertEquals(situation.stopsOneTimeJob() ? List.of("overdue") : List.of(), events(it));
+      for (Notice notice : it.notices) {
+        assertHas(Objects.requireNonNull(situation.cause).text(), notice.body().getString("text"));
+        assertTrue(notice.seenAt().isAfter(FIRST_DUE.plus(Duration.ofHours(1))), notice::toString);
+      }
+    } else if (situation.outlasts(it.period)) {
+      assertEquals(List.of("overdue", "recovered"), events(it));
+      assertTrue(it.notices.getFirst().seenAt().isAfter(FIRST_DUE.plus(Duration.ofDays(1))));
+    } else {
+      judge(it, situation.cause);
+    }
+  }
+
+  private static List<String> events(WatchedSchedule it) {
+    return it.notices.stream().map(each -> each.body().getString("event")).toList();
   }
 
   private void step(Situation situation, int step) {
@@ -73,7 +94,7 @@ class LateWorkTest extends HealthFixture {
         it.held.forEach(token -> it.report(token, "heartbeat", "{}"));
       }
       situation.step(it, step);
-      if (!it.notices.isEmpty() && situation.cause != null) {
+      if (!it.notices.isEmpty() && situation.cause != null && it.period != Period.ONCE) {
         assertAll(it.namespace, () -> follow(it, situation.cause));
       }
     }
@@ -107,9 +128,7 @@ class LateWorkTest extends HealthFixture {
       assertEquals("'healthy'", HttpWorker.at(it.get("/jobs/a"), "/health/status"));
       return;
     }
-    assertEquals(
-        List.of("overdue"),
-        it.notices.stream().map(each -> each.body().getString("event")).toList());
+    assertEquals(List.of("overdue"), events(it));
     Notice notice = it.notices.getFirst();
     assertTrue(notice.seenAt().isAfter(FIRST_DUE.plus(Duration.ofHours(1))), notice::toString);
     // Children begin to wait at a step, so their day ends just after another.

@@ -15,9 +15,9 @@ class OverdueAfterTest extends HealthFixture {
   }
 
   @Test
-  void aOneTimeJobIsReportedOnlyWithTheFieldAndOnlyOnce() {
+  void aOneTimeJobWithTheFieldIsReportedOnlyAfterThatTimeAndOnlyOnce() {
     create("a", "'delay':'1h'" + WORKER + rule("'overdue_after':'4h'"));
-    create("b", "'delay':'1h','queue':'q','handler':'other'" + RULE);
+    create("b", "'delay':'1h','queue':'q','handler':'other'" + rule("'overdue_after':'none'"));
     minutes(299);
     expect();
     minutes(1);

@@ -344,6 +344,25 @@ enum Situation {
     this.targets = List.of(targets.length == 0 ? Target.values() : targets);
   }
 
+  /// Returns whether correct work is so slow that a schedule loses a time and has no outcome for a
+  /// day. A dependent notices that only when it loses another time.
+  boolean outlasts(WatchedSchedule.Period period) {
+    return switch (this) {
+      case SLOW_LEASE, LONG_SLEEP, LONG_WAIT_FOR_EVENT, MANY_CHILDREN ->
+          period == WatchedSchedule.Period.HOURLY || period == WatchedSchedule.Period.NIGHTLY;
+      case SLOW_PREDECESSOR -> period == WatchedSchedule.Period.HOURLY;
+      default -> false;
+    };
+  }
+
+  /// Returns whether a one-time job is reported, although only it has a rule.
+  boolean stopsOneTimeJob() {
+    return switch (this) {
+      case NO_WORKER, RENAMED_HANDLER, ENDLESS_RETRIES, PREDECESSOR_BEYOND_DEADLINE -> true;
+      default -> false;
+    };
+  }
+
   void begin(WatchedSchedule it) {
     it.create("");
   }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The recurring job `a` in a namespace of its own, with its user, its handlers and the receiver of
-/// its notifications. It records only what those see. Bodies use `'` for `"`.
+/// The job `a` in a namespace of its own, with its user, its handlers and the receiver of its
+/// notifications. It records only what those see. Bodies use `'` for `"`.
 final class WatchedSchedule {
   /// Lets a lease last for days with few heartbeats.
   static final String LONG_LEASE = ",'work_timeout':'30d','heartbeat_timeout':'24h'";
@@ -39,12 +39,14 @@ final class WatchedSchedule {
   enum Period {
     HOURLY("25 * * * *"),
     NIGHTLY("25 5 * * *"),
-    MONTHLY("25 5 2 * *");
+    MONTHLY("25 5 2 * *"),
+    ONCE(null);
 
     final String field;
 
-    Period(String cron) {
-      field = "'cron_expression':'" + cron + "'";
+    Period(@Nullable String cron) {
+      field =
+          cron == null ? "'timestamp':'2026-01-02T05:25:00Z'" : "'cron_expression':'" + cron + "'";
     }
   }
 
@@ -177,7 +179,11 @@ final class WatchedSchedule {
     if (call.job().isNotification()) {
       try (JsonReader body =
           Json.createReader(new StringReader(String.valueOf(call.target().payload())))) {
-        notices.add(new Notice(scheduler().now(), body.readObject()));
+        JsonObject notice = body.readObject();
+        // Dropped times are reported whether or not the job is stuck.
+        if (!notice.getString("event").equals("missed")) {
+          notices.add(new Notice(scheduler().now(), notice));
+        }
       }
     } else if (call.job().name().equals("a")) {
       started++;

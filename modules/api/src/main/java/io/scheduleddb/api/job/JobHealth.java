@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param reason why the job is unhealthy, or null if it is healthy
 /// @param since when the trouble began; null if the job is healthy, or has not failed since the
 ///   upgrade to release 1.4
-/// @param detail describes a [Stall] as it was found, or null
+/// @param detail describes a [Stall], or null. [#of] returns the stored text, which the service
+///     replaces by a current one
 /// @param lastSuccess when an execution last completed; null if none has since that upgrade
 public record JobHealth(
     @Nullable Reason reason,
@@ -35,8 +36,8 @@ public record JobHealth(
     NO_WORKER,
     /// An execution that can't start has cost it a scheduled time, or has waited for a day.
     BLOCKED,
-    /// An execution has exceeded `overdue_after`, or has waited for a day, for none of the other
-    /// reasons.
+    /// An execution has exceeded `overdue_after`, has waited for a day, or has cost it a scheduled
+    /// time and has had no outcome for a day, for none of the other reasons.
     OVERDUE,
     /// The server has paused it because of a failure.
     PAUSED;

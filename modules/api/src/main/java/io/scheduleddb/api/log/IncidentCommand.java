@@ -28,8 +28,8 @@ public sealed interface IncidentCommand extends Command {
   /// @param since when the stall began
   record Finding(long job, @Nullable Stall stall, Instant since) {}
 
-  /// Reports the executions of a queue that have exceeded an inherited `limit` by `until`. Applies
-  /// only if the last such report is an hour older.
+  /// Reports the executions of a queue that have exceeded an inherited or default `limit` by
+  /// `until`. Applies only if the last such report is an hour older.
   record ReportBacklog(String queue, Duration limit, Instant until, List<OverdueGroup> groups)
       implements IncidentCommand {
     public static final Duration MIN_INTERVAL = Duration.ofHours(1);

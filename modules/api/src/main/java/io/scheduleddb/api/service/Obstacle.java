@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// What keeps an execution from starting. `waiting_for`, explanations, a queue's diagnosis, health
 /// and notifications all render these values. Names of queues are qualified.
 public sealed interface Obstacle {
-  /// The values of `waiting_for`. Of several that apply, the first is shown.
+  /// The values of `waiting_for`, which shows that of an execution's first obstacle.
   enum Kind {
     PREDECESSORS,
     JOB_PAUSED,
@@ -22,7 +22,6 @@ public sealed interface Obstacle {
     EARLIER_EXECUTION,
     /// A limit of the node, the namespace or the receiver.
     CAPACITY,
-    /// A worker, and nothing else.
     WORKER;
 
     /// Returns the name used in the API.

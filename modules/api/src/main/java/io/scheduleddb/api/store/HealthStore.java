@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
@@ -25,6 +26,11 @@ public interface HealthStore {
   static String queueOf(Job job) {
     return Objects.requireNonNullElse(
         job.spec().placement().queue(), job.id().namespace().qualify(""));
+  }
+
+  /// Returns the queue and the handler of a ticket as one name.
+  static String handlerOf(QueueTicket ticket) {
+    return ticket.placement().name() + " " + ticket.handler();
   }
 
   /// The queries that both the state machine and the leader use.
@@ -111,14 +117,30 @@ public interface HealthStore {
     }
   }
 
+  /// Which executions of a queue's one-time jobs without their own `overdue_after` are selected.
+  enum Scope {
+    NONE,
+    /// Like [#SUSPECTS], but the store may leave out the jobs without an `on_failure` of their own.
+    SUSPECTS_WITH_RULE,
+    /// Those that may be failing or lack a worker: the retries, and the executions that are ready
+    /// for a handler that isn't excused. They were due [JobHealth#PATIENCE] before the horizon.
+    SUSPECTS
+  }
+
   /// Selects the executions of recurring jobs, and those of one-time jobs as follows.
   ///
   /// @param horizon leaves out an execution whose job's own `overdue_after` ends later, or that has
   ///   been reported
-  /// @param skippedQueues leaves out the other executions of these queues, as in [#queueOf]
+  /// @param scopes limits the other executions of these queues, as in [#queueOf]
+  /// @param excusedHandlers those that don't lack a worker, as in [#handlerOf]
   /// @param slotMillis the length of a slot
   record Selection(
-      Instant now, Instant horizon, Set<String> skippedQueues, long slotMillis, int limit) {}
+      Instant now,
+      Instant horizon,
+      Map<String, Scope> scopes,
+      Set<String> excusedHandlers,
+      long slotMillis,
+      int limit) {}
 
   /// @param next the number after which the list continues, or null at its end
   record Dependents(List<Long> jobs, @Nullable Long next) {}

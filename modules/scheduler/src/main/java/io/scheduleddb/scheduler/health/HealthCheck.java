@@ -151,11 +151,13 @@ final class HealthCheck {
                 new HealthStore.Selection(
                     now,
                     horizon,
-                    oneTime.skippedQueues(),
+                    oneTime.scopes(),
+                    oneTime.excusedHandlers(),
                     context.options().slots().gapMillis(),
                     PAGE));
     lastEntry = page.next();
-    StallRules stalls = new StallRules(progress, idleRules.apply(progress), deadlines);
+    IdleRules idle = idleRules.apply(progress);
+    StallRules stalls = new StallRules(progress, idle, deadlines);
     List<IncidentCommand.Finding> findings = new ArrayList<>();
     for (SlotEntry entry : page.entries()) {
       Job job = reader.job(entry.job());
@@ -170,7 +172,7 @@ final class HealthCheck {
       }
       if (isRecurring && findings.stream().noneMatch(each -> each.job() == entry.job())) {
         Optional.ofNullable(stalls.check(open)).ifPresent(findings::add);
-      } else if (!isRecurring && oneTime.isReportedAlone(open)) {
+      } else if (!isRecurring && oneTime.isReportedAlone(open, idle)) {
         findings.add(
             new IncidentCommand.Finding(
                 entry.job(), new Stall(JobHealth.Reason.OVERDUE, entry.due(), "", true), now));

@@ -2,22 +2,21 @@ package io.scheduleddb.scheduler.health;
 
 import static io.scheduleddb.scheduler.health.OpenExecution.latest;
 
-import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.Obstacle;
-import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
-import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
+import io.scheduleddb.scheduler.notification.StallText;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
+import io.scheduleddb.scheduler.policy.OpenChildren;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.WorkerPresence;
 import io.scheduleddb.scheduler.step.AwaitedWaits;
@@ -27,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +39,10 @@ final class IdleRules {
 
   /// @param since since when `reason` has applied
   /// @param waitingSince since when it has made no progress, for any reason
-  /// @param culprit the execution itself, or the descendant that it waits for
-  record Idle(JobHealth.Reason reason, Instant since, Instant waitingSince, OpenExecution culprit) {
+  record Idle(JobHealth.Reason reason, Instant since, Instant waitingSince) {
     /// Returns a copy that began no earlier than the given times.
     Idle after(@Nullable Instant... times) {
-      return new Idle(reason, latest(since, times), latest(waitingSince, times), culprit);
+      return new Idle(reason, latest(since, times), latest(waitingSince, times));
     }
   }
 
@@ -55,6 +52,7 @@ final class IdleRules {
   private final WorkerPresence presence;
   private final Sightings sightings;
   private final Map<QueueHandler, Instant> served = new HashMap<>();
+  private final Map<QueueHandler, Obstacle> obstacles = new HashMap<>();
   private int descendantsLeft;
 
   IdleRules(ProgressRules progress, WorkerPresence presence, Sightings sightings) {
@@ -71,15 +69,46 @@ final class IdleRules {
     return examine(open);
   }
 
-  /// Returns whether nothing but the other work of its workers delays an execution.
-  boolean hasBusyWorkers(OpenExecution open) {
-    return open.entry().state() == ExecutionState.Untimed.QUEUED
-        && progress.obstacles().of(open.entry()).getFirst() instanceof Obstacle.Worker worker
-        && presence.isBusy(handler(worker));
+  /// Returns the last time at which the handler of a ready execution had a worker, or couldn't use
+  /// one. Returns [Instant#MIN] if that is unknown, and null while its queue is paused.
+  @Nullable Instant excusedAt(SlotEntry entry, QueueTicket ticket) {
+    QueueHandler handler = WorkerPresence.handlerOf(ticket);
+    Sightings.Seen seen = sightings.of(handler);
+    Obstacle obstacle =
+        obstacles.computeIfAbsent(handler, _ -> progress.obstacles().of(entry).getFirst());
+    if (obstacle instanceof Obstacle.Worker) {
+      seen.served = latest(seen.served, lastSeen(handler));
+    } else {
+      seen.blocked = now;
+    }
+    return obstacle instanceof Obstacle.QueuePaused ? null : latest(seen.served, seen.blocked);
   }
 
-  private static QueueHandler handler(Obstacle.Worker worker) {
-    return new QueueHandler(worker.ticket().placement().name(), worker.ticket().handler());
+  /// Returns since when the attempts of an execution have failed without progress, or null.
+  @Nullable Instant failingSince(OpenExecution open) {
+    return failingSince(open, progress.of(open.entry(), open.job().id(), open.job().status()));
+  }
+
+  private @Nullable Instant failingSince(OpenExecution open, ExecutionProgress state) {
+    FailedAttempts failed =
+        state.kind() == ExecutionProgress.Kind.SLEEPING
+            ? null
+            : FailedAttempts.of(open.job(), open.entry(), reader.notes(), reader::attempts);
+    // An attempt that is running or about to start may yet succeed, so its time doesn't count.
+    return failed != null
+            && (state instanceof ExecutionProgress.Retrying
+                || !failed.first().plus(JobHealth.PATIENCE).isAfter(failed.last()))
+        ? failed.first()
+        : null;
+  }
+
+  /// Returns the texts for this page's findings.
+  StallText text() {
+    return new StallText(progress, presence);
+  }
+
+  private Instant lastSeen(QueueHandler handler) {
+    return served.computeIfAbsent(handler, key -> presence.lastSeen(key, now));
   }
 
   private @Nullable Idle examine(OpenExecution open) {
@@ -95,17 +124,11 @@ final class IdleRules {
           case ExecutionProgress.NotDue _ -> open.lease() == null ? null : postponed(open, seen);
           case ExecutionProgress.Retrying _, ExecutionProgress.SuspendedInPause _ -> null;
         };
-    if (state.kind() == ExecutionProgress.Kind.SLEEPING
-        || (idle != null && !idle.since.plus(JobHealth.PATIENCE).isAfter(now))) {
+    if (idle != null && !idle.since.plus(JobHealth.PATIENCE).isAfter(now)) {
       return idle;
     }
-    FailedAttempts failed = FailedAttempts.of(job, entry, reader.notes(), reader::attempts);
-    // An attempt that is running or about to start may yet succeed, so its time doesn't count.
-    return failed != null
-            && (state instanceof ExecutionProgress.Retrying
-                || !failed.first().plus(JobHealth.PATIENCE).isAfter(failed.last()))
-        ? new Idle(JobHealth.Reason.FAILING, failed.first(), failed.first(), open)
-        : idle;
+    Instant failing = failingSince(open, state);
+    return failing == null ? idle : new Idle(JobHealth.Reason.FAILING, failing, failing);
   }
 
   private @Nullable Idle running(OpenExecution open, Sightings.Seen seen) {
@@ -130,10 +153,7 @@ final class IdleRules {
     }
     Obstacle obstacle = progress.obstacles().of(entry).getFirst();
     if (obstacle instanceof Obstacle.Worker worker) {
-      seen.served =
-          latest(
-              seen.served,
-              served.computeIfAbsent(handler(worker), key -> presence.lastSeen(key, now)));
+      seen.served = latest(seen.served, lastSeen(WorkerPresence.handlerOf(worker.ticket())));
       return idle(JobHealth.Reason.NO_WORKER, since, open, seen, seen.served, seen.blocked);
     }
     seen.blocked = now;
@@ -156,7 +176,7 @@ final class IdleRules {
         first.plus(JobHealth.LONGEST_WAIT).isAfter(now)
             ? first
             : latest(first, open.lastEnd(_ -> true));
-    return new Idle(reason, latest(since, excused), seen.waitingSince, open);
+    return new Idle(reason, latest(since, excused), seen.waitingSince);
   }
 
   private @Nullable Idle suspended(OpenExecution open, Sightings.Seen seen) {
@@ -193,14 +213,8 @@ final class IdleRules {
 
   /// Returns the state of the first open child, if all that are examined are idle.
   private @Nullable Idle children(OpenExecution parent) {
-    JobFilter filter =
-        new JobFilter(
-            Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS, JobStatus.PAUSED),
-            false,
-            Map.of(
-                ParentLink.LABEL, ExecutionIdFactory.of(parent.job().id(), parent.entry().due())));
     Idle all = null;
-    for (Job child : reader.jobs(filter, parent.job().number(), MAX_CHILDREN)) {
+    for (Job child : OpenChildren.of(parent.job(), parent.entry(), reader, MAX_CHILDREN)) {
       SlotEntry entry = OpenExecutions.of(reader, child.number()).first();
       if (all != null && descendantsLeft-- <= 0) {
         break;
@@ -215,8 +229,7 @@ final class IdleRules {
               : new Idle(
                   all.reason,
                   latest(all.since, idle.since),
-                  latest(all.waitingSince, idle.waitingSince),
-                  all.culprit);
+                  latest(all.waitingSince, idle.waitingSince));
     }
     return all;
   }

@@ -48,7 +48,7 @@ record LostTimes(OpenExecution open, Instant since, Instant now, Deadlines deadl
     Instant next = job.nextDue();
     boolean advances =
         next != null
-            && job.spec().startOf(next).plus(MisfireRules.GRACE).isAfter(now)
+            && !deadlines.hasPassed(job.spec().startOf(next).plus(MisfireRules.GRACE))
             && !next.equals(open.entry().due());
     if (advances || job.spec().schedule() instanceof Schedule.After) {
       return null;

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.health;
 
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -135,6 +136,13 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
         .flatMap(step -> Stream.ofNullable(step.endedAt()))
         .max(Instant::compareTo)
         .orElse(null);
+  }
+
+  /// Returns when the job's latest failure ended, or null. A dropped time doesn't count.
+  @Nullable Instant lastFailure() {
+    Instant due = job.healthRecord().failedDue();
+    Execution failed = due == null ? null : reader.execution(job.number(), due);
+    return failed == null || failed.attempts().isEmpty() ? null : failed.recordedAt();
   }
 
   boolean hasLongLease(Instant now) {

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.health;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,10 +34,11 @@ final class Sightings {
     int openChildren = -1;
   }
 
+  /// Identifies an execution. A handler's key is its [QueueHandler].
   private record Key(long job, Instant due) {}
 
-  private Map<Key, Seen> previous = new HashMap<>();
-  private Map<Key, Seen> current = new HashMap<>();
+  private Map<Record, Seen> previous = new HashMap<>();
+  private Map<Record, Seen> current = new HashMap<>();
   private final Map<NamespaceName, Integer> counts = new HashMap<>();
 
   /// Forgets the executions that the last check hasn't seen.
@@ -52,8 +54,16 @@ final class Sightings {
         new Key(
             entry.job(),
             Objects.requireNonNullElse(job.healthRecord().replacedSince(), entry.due()));
+    return of(key, job.id().namespace());
+  }
+
+  /// The one-time jobs that wait for a handler can be millions, so they count as one.
+  Seen of(QueueHandler handler) {
+    return of(handler, NamespaceName.of(handler.queue()));
+  }
+
+  private Seen of(Record key, NamespaceName namespace) {
     Seen seen = current.getOrDefault(key, previous.getOrDefault(key, new Seen()));
-    NamespaceName namespace = job.id().namespace();
     if (FairShare.hasRoom(counts.getOrDefault(namespace, 0), current.size(), MAX_EXECUTIONS)
         && current.put(key, seen) == null) {
       counts.merge(namespace, 1, Integer::sum);

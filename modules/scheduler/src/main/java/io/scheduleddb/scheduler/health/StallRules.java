@@ -13,7 +13,6 @@ import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.scheduler.health.IdleRules.Idle;
 import io.scheduleddb.scheduler.notification.NotificationRules;
-import io.scheduleddb.scheduler.notification.OpenState;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,31 +33,63 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
     Idle idle = found == null ? null : stalled(open, found, limit);
     Instant overdueAt =
         limit != null && limit.isPositive() ? exceeded(open, open.overdueAt(limit, now)) : null;
+    Instant losingSince = followsDayRules(job, limit) ? losingSince(open) : null;
+    if (losingSince != null) {
+      idle = idle != null ? idle : new Idle(JobHealth.Reason.OVERDUE, losingSince, losingSince);
+      if (limit != null && overdueAt == null) {
+        overdueAt = exceeded(open, losingSince.plus(limit));
+      }
+    }
     Stall known = job.healthRecord().stall();
+    boolean continues = found == null && known != null && hasEnded(known, open);
     if (idle == null && overdueAt == null) {
-      return found == null && known != null && hasEnded(known, open)
-          ? new IncidentCommand.Finding(job.number(), null, now)
-          : null;
+      return continues ? new IncidentCommand.Finding(job.number(), null, now) : null;
     }
     boolean notifies =
         limit == null && idle != null ? reachesAfter(open, idle, rules.after()) : overdueAt != null;
     JobHealth.Reason reason = idle == null ? JobHealth.Reason.OVERDUE : idle.reason();
-    if (known != null && (known.notifies() || !notifies) && !isNew(reason, open, known)) {
+    if (known != null
+        && (known.notifies() || !notifies)
+        && !(continues ? reason != known.reason() : isNew(reason, open, known))) {
       return null;
     }
     Stall stall =
         new Stall(
             reason,
             open.entry().due(),
-            detail(open, idle == null ? open : idle.culprit()),
+            idleRules.text().of(job, open.entry()),
             notifies || (known != null && known.notifies()));
     return new IncidentCommand.Finding(
         job.number(), stall, idle == null ? Objects.requireNonNull(overdueAt) : idle.since());
   }
 
-  /// Returns whether a stalled execution, which is no longer idle, will take a while to succeed.
+  /// A job's own `overdue_after` replaces the rules that apply after a day, and `none` ends them.
+  private static boolean followsDayRules(Job job, @Nullable Duration limit) {
+    return job.spec().notifications().overdueAfter() == null
+        && !NotificationRule.NEVER_OVERDUE.equals(limit);
+  }
+
+  /// Returns since when a job has had no outcome, if that is a day ago and the execution has cost
+  /// it a time. Otherwise, returns null. What the execution does makes no difference.
+  private @Nullable Instant losingSince(OpenExecution open) {
+    Job job = open.job();
+    if (job.spec().policies().overlap() == Policies.Overlap.ALLOW) {
+      return null;
+    }
+    Instant since = latest(open.start(progress.now()), job.healthRecord().lastSuccess());
+    if (!deadlines.hasPassed(since.plus(JobHealth.LONGEST_WAIT))) {
+      return null;
+    }
+    since = latest(since, open.lastFailure());
+    return exceeded(open, since.plus(JobHealth.LONGEST_WAIT)) != null && costsATime(open, since)
+        ? since
+        : null;
+  }
+
+  /// Returns whether a stalled execution or its successor, which is no longer idle, will take a
+  /// while to succeed.
   private boolean hasEnded(Stall known, OpenExecution open) {
-    return known.due().equals(open.entry().due())
+    return idleRules.text().successorOrSelf(open.job(), known.due()).equals(open.entry().due())
         && (open.isSuspended()
             || (known.reason() != JobHealth.Reason.FAILING && open.hasLongLease(progress.now())));
   }
@@ -78,11 +109,10 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
     Idle idle = found.after(record.lastSuccess(), record.resumedAt());
     if (deadlines.hasPassed(idle.since().plus(JobHealth.PATIENCE))
         && !isOvertaken(open, found)
-        && (idle.reason() != JobHealth.Reason.BLOCKED || costsATime(open, idle))) {
+        && (idle.reason() != JobHealth.Reason.BLOCKED || costsATime(open, idle.since()))) {
       return idle;
     }
-    if (open.job().spec().notifications().overdueAfter() != null
-        || NotificationRule.NEVER_OVERDUE.equals(limit)) {
+    if (!followsDayRules(open.job(), limit)) {
       return null;
     }
     Duration day = JobHealth.LONGEST_WAIT;
@@ -91,16 +121,14 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
     // A worker has been there within the hour, or the rule above would have applied.
     JobHealth.Reason reason =
         found.reason() == JobHealth.Reason.NO_WORKER ? JobHealth.Reason.OVERDUE : found.reason();
-    return exceeded(open, at) == null
-        ? null
-        : new Idle(reason, at.minus(day), at.minus(day), found.culprit());
+    return exceeded(open, at) == null ? null : new Idle(reason, at.minus(day), at.minus(day));
   }
 
-  private boolean costsATime(OpenExecution open, Idle idle) {
+  private boolean costsATime(OpenExecution open, Instant since) {
     SlotEntry entry = open.entry();
     return !entry.cause().origin().isRedeliveryOrBackfill()
         && !open.reader().hasOpenExecutionBefore(entry.job(), entry.due())
-        && new LostTimes(open, idle.since(), progress.now(), deadlines).reach(1);
+        && new LostTimes(open, since, progress.now(), deadlines).reach(1);
   }
 
   /// Returns whether the failures and lost times reach a rule's `after`, with the stalled
@@ -125,19 +153,5 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
   /// Returns a deadline if the execution has exceeded it, and otherwise null.
   private @Nullable Instant exceeded(OpenExecution open, Instant at) {
     return deadlines.hasPassedSinceRecovery(at, open.job()) && !open.isBehindAnother() ? at : null;
-  }
-
-  private String detail(OpenExecution open, OpenExecution culprit) {
-    String activity =
-        OpenState.of(culprit.job(), culprit.entry(), progress).activity()
-            + (idleRules.hasBusyWorkers(culprit) ? "; its workers are busy with other jobs" : "");
-    return OpenState.detail(
-        open.entry().due(),
-        culprit.entry().equals(open.entry())
-            ? activity
-            : "is waiting for its child \"%s\", which %s"
-                .formatted(
-                    culprit.job().id().name(),
-                    OpenState.isCoveredWith(open.job(), culprit.job()) ? activity : "is stalled"));
   }
 }

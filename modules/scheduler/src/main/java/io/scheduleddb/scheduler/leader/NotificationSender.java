@@ -14,6 +14,7 @@ import io.scheduleddb.api.store.NotificationStore.Recipient;
 import io.scheduleddb.api.store.NotificationStore.Waiting;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import io.scheduleddb.scheduler.notification.NotificationOrigin;
 import java.time.Duration;
@@ -99,14 +100,14 @@ public final class NotificationSender implements LeaderTask {
     }
   }
 
-  public NotificationSender(LeaderContext context, Capacity capacity) {
+  public NotificationSender(LeaderContext context, Capacity capacity, WorkerPolls polls) {
     SchedulerOptions options = context.options();
     this.reader = context.reader();
     this.commandSender = context.commandSender();
     this.options = options.defaults().notifications();
     this.jobs =
         new NotificationJobFactory(
-            reader, context.jobLocks(), NotificationOrigin.of(this.options), null);
+            reader, context.jobLocks(), polls, NotificationOrigin.of(this.options), null);
     this.limits = new NotificationLimits(reader, capacity, options.jobLimit());
   }
 

@@ -24,10 +24,13 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NotificationStore.Waiting;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.policy.ProgressRules;
+import io.scheduleddb.scheduler.policy.WorkerPresence;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 public record NotificationJobFactory(
     JobStore.Reader reader,
     JobLocks jobLocks,
+    WorkerPolls polls,
     NotificationOrigin origin,
     @Nullable JobId overflow) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -60,7 +64,7 @@ public record NotificationJobFactory(
 
   /// Returns a factory for an overflow job.
   public NotificationJobFactory forOverflow(JobId id) {
-    return new NotificationJobFactory(reader, jobLocks, origin, id);
+    return new NotificationJobFactory(reader, jobLocks, polls, origin, id);
   }
 
   /// Returns the job for one notification, or null if the job that the notification is about no
@@ -75,16 +79,19 @@ public record NotificationJobFactory(
     }
     Execution execution = reader.execution(job.number(), notification.place().due());
     ProgressRules progress = new ProgressRules(now, false, true, jobLocks, reader);
+    StallText stalls = new StallText(progress, new WorkerPresence(polls, reader));
     OpenState open =
         notification.outcome() == null
-            ? OpenState.at(job, notification.place().due(), progress)
+            ? OpenState.at(job, stalls.successorOrSelf(job, notification.place().due()), progress)
             : null;
     int missed = missedTimes(notification);
+    ParentLink parent = StepRecords.parentOf(reader.notes(), job);
     NotificationText news =
-        NotificationText.of(
-            notification, job, StepRecords.parentOf(reader.notes(), job), execution, open, missed);
+        NotificationText.of(notification, job, parent, execution, stalls, missed);
     NotificationText text =
-        isReminder(notification, job) ? news.asReminder(notification.kind(), job) : news;
+        isReminder(notification, job)
+            ? news.asReminder(notification.kind(), stalls.current(job))
+            : news;
     NotificationMessage message =
         new NotificationMessageFactory(origin)
             .of(

@@ -48,6 +48,11 @@ public record NotificationRules(
         reader.notifications().defaults());
   }
 
+  /// Returns the rules that the job would have without its own.
+  public NotificationRules inherited() {
+    return new NotificationRules(namespace, levels.subList(1, levels.size()), cluster);
+  }
+
   /// Returns the effective `overdue_after`, or null if no level sets it.
   public @Nullable Duration overdueAfter() {
     NotificationRule rule = rule(true);

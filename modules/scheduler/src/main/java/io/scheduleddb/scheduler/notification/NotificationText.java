@@ -38,7 +38,7 @@ record NotificationText(String title, String text) {
       Job job,
       @Nullable ParentLink parent,
       @Nullable Execution execution,
-      @Nullable OpenState open,
+      StallText stalls,
       int missed) {
     String name = Objects.requireNonNullElse(job.spec().name(), job.id().name());
     String subject = name + inParentheses(child(parent), handler(job));
@@ -67,12 +67,12 @@ record NotificationText(String title, String text) {
                       : "it failed" + inARow(failures) + why(execution)));
       case OVERDUE ->
           new NotificationText(
-              name + " is overdue", subject + " is overdue: " + overdue(notification, job, open));
+              name + " is overdue", subject + " is overdue: " + overdue(notification, job, stalls));
       case BACKLOG ->
           new NotificationText(
               failures + " executions are overdue",
               "%d executions are overdue. The oldest is that of %s: %s"
-                  .formatted(failures, subject, overdue(notification, job, open)));
+                  .formatted(failures, subject, overdue(notification, job, stalls)));
       case CLOSED -> closed(job.id());
       case RECOVERED ->
           new NotificationText(
@@ -93,8 +93,7 @@ record NotificationText(String title, String text) {
   }
 
   /// Adds a stall that has followed a failure, because that sends no event of its own.
-  NotificationText asReminder(Notification.Kind kind, Job job) {
-    Stall stall = job.healthRecord().stall();
+  NotificationText asReminder(Notification.Kind kind, @Nullable Stall stall) {
     boolean isFailure = kind == Notification.Kind.FAILED || kind == Notification.Kind.MISSED;
     String since = isFailure && stall != null ? "; now " + stall.detail() : "";
     return new NotificationText(title, "Reminder: " + text + since);
@@ -104,12 +103,12 @@ record NotificationText(String title, String text) {
     return new NotificationText(job.name() + " has ended", job.name() + " is no longer scheduled");
   }
 
-  private static String overdue(Notification notification, Job job, @Nullable OpenState open) {
-    Stall stall = job.healthRecord().stall();
+  private static String overdue(Notification notification, Job job, StallText stalls) {
+    Stall stall = stalls.current(job);
+    Instant due = notification.place().due();
     return stall != null
         ? stall.detail()
-        : OpenState.detail(
-            notification.place().due(), open == null ? "ended late" : open.activity());
+        : Objects.requireNonNullElse(stalls.at(job, due), OpenState.detail(due, "ended late"));
   }
 
   /// Returns the text for a digest of `count` notifications.

@@ -3,13 +3,10 @@ package io.scheduleddb.scheduler.notification;
 import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.Obstacle;
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param activity a predicate, such as `is still running`
 public record OpenState(ExecutionProgress progress, String activity) {
 
-  /// Reads the state of a job's execution at `due` on the leader. Returns null if it has ended.
+  /// Reads the state of a job's execution at `due`. Returns null if it has ended.
   public static @Nullable OpenState at(Job job, Instant due, ProgressRules rules) {
     JobStore.Reader reader = rules.store();
     SlotEntry entry = reader.openExecutions().entry(job.number(), due);
@@ -44,7 +41,7 @@ public record OpenState(ExecutionProgress progress, String activity) {
     return entry == null ? null : of(job, entry, rules);
   }
 
-  /// Reads the state of an execution on the leader.
+  /// Reads the state of an execution.
   public static OpenState of(Job job, SlotEntry entry, ProgressRules rules) {
     JobStore.Reader reader = rules.store();
     ExecutionProgress progress = rules.refined(rules.of(entry, job.id(), job.status()), entry);
@@ -107,34 +104,6 @@ public record OpenState(ExecutionProgress progress, String activity) {
   /// Returns the clause that describes the execution at `due`.
   public static String detail(Instant due, String activity) {
     return "its execution of " + JsonText.MILLIS.format(due) + " " + activity;
-  }
-
-  /// Returns a job's health, with the handler that its stalled execution waits for now. The stored
-  /// detail names the one that it had when the stall was found.
-  public static @Nullable JobHealth currentHealth(Job job, JobStore.Reader reader) {
-    JobHealth health = JobHealth.of(job);
-    Stall stall = job.healthRecord().stall();
-    if (health == null || stall == null || stall.reason() != JobHealth.Reason.NO_WORKER) {
-      return health;
-    }
-    // A later execution may have replaced the stalled one.
-    SlotEntry entry =
-        OpenExecutions.of(reader, job.number()).after(stall.due().minusMillis(1)).first();
-    QueueTicket ticket =
-        entry == null
-            ? null
-            : reader.queues().standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
-    if (ticket == null || ticket.stage() != QueueTicket.Stage.READY) {
-      return health;
-    }
-    String worker = ObstacleText.of(new Obstacle.Worker(ticket));
-    return stall.detail().contains(worker)
-        ? health
-        : new JobHealth(
-            health.reason(),
-            health.since(),
-            detail(ticket.due(), "is waiting for " + worker),
-            health.lastSuccess());
   }
 
   /// Returns the execution's `waiting_for` in the API, or null.

@@ -15,7 +15,6 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -47,11 +46,11 @@ public record ProgressRules(
     };
   }
 
-  /// Replaces the kind of a wait by that of its obstacles. This reads the store, so [#of] leaves it
-  /// out for the entries that a search only examines.
+  /// Replaces the kind of a wait by that of its first obstacle. This reads the store, so [#of]
+  /// leaves it out for the entries that a search only examines.
   public ExecutionProgress refined(ExecutionProgress progress, SlotEntry entry) {
     return progress instanceof Waiting
-        ? new Waiting(Collections.min(obstacles().of(entry).stream().map(Obstacle::kind).toList()))
+        ? new Waiting(obstacles().of(entry).getFirst().kind())
         : progress;
   }
 

@@ -32,6 +32,11 @@ public record WorkerPresence(WorkerPolls polls, JobStore.Reader reader) {
   /// How far a lease's time in the log may be ahead of this node's time of its poll.
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
+  /// Returns the handler that a ticket waits for.
+  public static QueueHandler handlerOf(QueueTicket ticket) {
+    return new QueueHandler(ticket.placement().name(), ticket.handler());
+  }
+
   /// Returns whether no worker can have offered a handler after `since`.
   public boolean isCertainlyAbsent(QueueHandler handler, Instant since) {
     Map<String, Sighting> workers = polls.sightings(handler);

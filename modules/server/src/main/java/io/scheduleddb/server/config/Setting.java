@@ -114,7 +114,7 @@ public enum Setting {
   ON_FAILURE_AFTER(
       "consecutive failures of a recurring job before a notification, 1 to 1000; default 1"),
   ON_FAILURE_OVERDUE_AFTER(
-      "time without an outcome after which an execution is reported as overdue, or none to turn that event off; default: only stalled schedules are reported"),
+      "time without an outcome after which an execution is reported as overdue, or none to turn that event off; default: only stuck work is reported"),
   ON_FAILURE_FORMAT(
       "format of failure notifications: cloudevents, slack, teams, discord, google_chat, pagerduty or alertmanager; default cloudevents"),
   ON_FAILURE_HEADERS(

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.search;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -9,9 +10,9 @@ import io.scheduleddb.storage.sqlite.SqlStatement;
 import io.scheduleddb.storage.table.ExecutionRow;
 import io.scheduleddb.storage.table.SlotTable;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +34,36 @@ public record HealthSearch(Session session) {
   private static final String COUNT =
       "SELECT coalesce(stall, 'FAILED'), count(*) " + NEEDING_ATTENTION + " GROUP BY 1";
 
+  private static final String QUEUE =
+      """
+      coalesce(slot_entry.queue,
+        (SELECT queue FROM spec WHERE spec.number = j.number), substr(j.id, 1, instr(j.id, '/')))\
+      """;
+
+  /// No column shows whether a job has a rule. A long body is stored elsewhere, so it may have one.
+  private static final String MAY_HAVE_RULE =
+      """
+      EXISTS (SELECT 1 FROM spec WHERE spec.number = j.number
+        AND (typeof(body) <> 'blob' OR instr(body, x'%s') > 0))\
+      """
+          .formatted(SplitSpec.onFailureTag());
+
+  /// Stage 5 is `READY`.
   private static final String SELECTED =
       """
       EXISTS (SELECT 1 FROM job j WHERE j.number = slot_entry.job AND j.status <> 2 AND CASE
         WHEN j.recurring THEN 1
-        WHEN j.overdue_after_ms IS NULL THEN coalesce(slot_entry.queue,
-            (SELECT queue FROM spec WHERE spec.number = j.number), substr(j.id, 1, instr(j.id, '/')))
-          NOT IN (SELECT value FROM json_each(?11))
-        ELSE j.overdue_after_ms > 0 AND slot_entry.due + j.overdue_after_ms <= ?12
+        WHEN j.overdue_after_ms IS NOT NULL
+          THEN j.overdue_after_ms > 0 AND slot_entry.due + j.overdue_after_ms <= ?12
           AND NOT EXISTS (SELECT 1 FROM execution_input i
-            WHERE i.job = j.number AND i.due = slot_entry.due AND i.name = '!overdue') END)\
-      """;
+            WHERE i.job = j.number AND i.due = slot_entry.due AND i.name = '!overdue')
+        WHEN slot_entry.due <= ?14 AND (attempt > tried + 1 OR (stage = 5
+            AND slot_entry.queue || ' ' || handler NOT IN (SELECT value FROM json_each(?15))))
+          THEN CASE WHEN %1$s IN (SELECT value FROM json_each(?16)) THEN %2$s
+            ELSE %1$s NOT IN (SELECT value FROM json_each(?17)) END
+        ELSE %1$s NOT IN (SELECT value FROM json_each(?11)) END)\
+      """
+          .formatted(QUEUE, MAY_HAVE_RULE);
 
   private static final String OPEN_RUNS =
       " FROM dependent_run r INDEXED BY dependent_run_open WHERE state < 2 AND job > ?1";
@@ -125,9 +145,13 @@ public record HealthSearch(Session session) {
         between(range.entries, start, end == null ? last : end)
             .instant(from)
             .instant(until)
-            .text(jsonArray(selection.skippedQueues()))
+            .text(jsonArray(selection.scopes().keySet()))
             .instant(selection.horizon())
             .number(selection.limit())
+            .instant(selection.horizon().minus(JobHealth.PATIENCE))
+            .text(jsonArray(selection.excusedHandlers()))
+            .text(queues(selection, HealthStore.Scope.SUSPECTS_WITH_RULE))
+            .text(queues(selection, HealthStore.Scope.NONE))
             .all(ExecutionRow::readEntry);
     return new HealthStore.Page(
         entries, entries.size() == selection.limit() ? entries.getLast() : end);
@@ -158,8 +182,13 @@ public record HealthSearch(Session session) {
     return statement;
   }
 
-  /// The names of queues have no character that JSON escapes.
-  private static String jsonArray(Set<String> queues) {
-    return queues.stream().map(name -> '"' + name + '"').collect(Collectors.joining(",", "[", "]"));
+  private static String queues(HealthStore.Selection selection, HealthStore.Scope scope) {
+    Map<String, HealthStore.Scope> scopes = selection.scopes();
+    return jsonArray(scopes.keySet().stream().filter(each -> scopes.get(each) == scope).toList());
+  }
+
+  /// The names of queues and handlers have no character that JSON escapes.
+  private static String jsonArray(Collection<String> names) {
+    return names.stream().map(name -> '"' + name + '"').collect(Collectors.joining(",", "[", "]"));
   }
 }

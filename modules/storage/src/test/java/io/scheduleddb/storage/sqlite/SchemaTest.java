@@ -102,7 +102,8 @@ class SchemaTest {
 
   @Test
   void theHealthCheckReadsOnlyDueExecutionsInIndexOrder() {
-    var selection = new HealthStore.Selection(Instant.EPOCH, Instant.EPOCH, Set.of(), 10_000, 9);
+    var selection =
+        new HealthStore.Selection(Instant.EPOCH, Instant.EPOCH, Map.of(), Set.of(), 10_000, 9);
     Map.of(
             HealthStore.Section.UNTIMED,
                 "PRIMARY KEY ((slot,at,job,due)>(?,?,?,?) AND (slot,at,job,due)<(?,?,?,?))",

@@ -3,12 +3,14 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.store.HealthStore;
 import java.time.Duration;
@@ -129,6 +131,18 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
         };
   }
 
+  private boolean isSuspect(SlotEntry entry, HealthStore.Selection selection) {
+    if (entry.due().plus(JobHealth.PATIENCE).isAfter(selection.horizon())) {
+      return false;
+    }
+    QueueTicket ticket =
+        store.reader().queues().standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
+    return !entry.isFirst()
+        || (ticket != null
+            && ticket.stage() == QueueTicket.Stage.READY
+            && !selection.excusedHandlers().contains(HealthStore.handlerOf(ticket)));
+  }
+
   private boolean isSelected(SlotEntry entry, HealthStore.Selection selection, Tables tables) {
     Job job = Objects.requireNonNull(tables.jobs.get(entry.job()));
     if (job.status() == JobStatus.PAUSED || job.spec().schedule().recurring()) {
@@ -136,7 +150,13 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
     }
     Duration limit = job.spec().notifications().overdueAfter();
     if (limit == null) {
-      return !selection.skippedQueues().contains(HealthStore.queueOf(job));
+      return switch (selection.scopes().get(HealthStore.queueOf(job))) {
+        case null -> true;
+        case NONE -> false;
+        case SUSPECTS_WITH_RULE ->
+            job.spec().notifications().onFailure() != null && isSuspect(entry, selection);
+        case SUSPECTS -> isSuspect(entry, selection);
+      };
     }
     return limit.isPositive()
         && !entry.due().plus(limit).isAfter(selection.horizon())
