@@ -613,7 +613,7 @@ paths:
       tags: [jobs]
       operationId: pauseJob
       summary: Pause a job
-      description: No execution starts until the job is resumed, unless it is triggered during the pause. Retries continue unless you set `hold_retries`. Pausing a paused job changes when and how it resumes.
+      description: No execution or retry starts until the job is resumed, unless it is triggered during the pause. Pausing a paused job changes when it resumes, and keeps its policy unless the request has one.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -644,6 +644,10 @@ paths:
       summary: Resume a paused job
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
+        - name: dry_run
+          in: query
+          description: Return the unchanged job with the `catch_up_times` and `dropped_times` of a resume
+          schema: {type: boolean, default: false}
       requestBody:
         required: false
         content:
@@ -698,11 +702,10 @@ paths:
       operationId: triggerJob
       summary: Run a job now
       description: |
-        Starts an extra execution whose scheduled time is the time of the request, without changing the schedule. A
-        pending one-time job runs now instead of at its scheduled time, and a finished one runs again. A paused job
-        stays paused, and a cancelled job can't be triggered. A one-time job that is waiting for a retry gets a second
-        execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead. A `payload` requires the
-        scope `write`, unless the job is `manual`.
+        Starts an extra execution whose scheduled time is the time of the request, without changing the schedule. It
+        waits for the job's earlier executions. A one-time job runs now instead of at its scheduled time or after its
+        backoff, and a finished one runs again. A paused job stays paused, and a cancelled job can't be triggered. A
+        `payload` requires the scope `write`, unless the job is `manual`.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -4108,7 +4111,9 @@ components:
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
         sleep_ended: {type: boolean, description: 'Present and true in the response to a retry that ends sleeps instead of starting a retry'}
+        catch_up_times: {type: integer, format: int32, description: 'Only in the response to a resume, or to a pause with `until`: how many held scheduled times run at the resume, counted up to 1,000. Omitted if there are none'}
         dropped_times: {type: integer, format: int32, description: 'Only in the response to a pause or resume: how many scheduled times it drops, counted up to 1,000. Omitted if there are none'}
+        dry_run: {type: boolean, description: Present and true in the response to the dry run of a resume}
         child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         health: {$ref: '#/components/schemas/JobHealth'}
@@ -4649,7 +4654,7 @@ components:
           description: |
             When to resume automatically, as a time or as a duration from now. By default, the job stays paused
         misfire_policy: {type: string, enum: [fire_all, fire_last, skip], description: 'As for `/resume`, which can override it'}
-        hold_retries: {type: boolean, description: 'Whether the retries of open executions wait for the resume too. By default they continue, and the response warns if one is pending'}
+        hold_retries: {type: boolean, description: 'Whether the retries of open executions wait for the resume too. The default is `true`'}
         reason: {type: string, maxLength: 500}
     ResumeRequest:
       type: object
@@ -4660,7 +4665,7 @@ components:
           enum: [fire_all, fire_last, skip]
           description: |
             How to handle scheduled times during the pause: deliver all, deliver the newest, or record all as missed.
-            Defaults to the policy of the pause request, and otherwise to `skip`, or `fire_all` for a one-time job
+            Defaults to the policy of the pause request, and otherwise to the job's. A recurring job that was created paused skips them
         reason: {type: string, maxLength: 500}
     Payload: {description: 'Any JSON value. Unlike in other fields, `null` is a value here'}
     TriggerRequest:
@@ -4671,7 +4676,7 @@ components:
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
-          description: Overrides the job's policy for this execution
+          description: What happens if another execution is open. By default it waits, unless the job has `allow` or `replace`
         reason: {type: string, maxLength: 500, description: Stored with the execution}
     BackfillRequest:
       type: object
@@ -4719,7 +4724,6 @@ components:
       additionalProperties: true
       required: [job_id, scheduled_at, execution_id, webhook_id, origin]
       properties:
-        retry_pending: {type: boolean, description: 'Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well'}
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
@@ -4836,7 +4840,7 @@ components:
         queue: {type: string}
         labels: {type: object, additionalProperties: {type: string}}
         link: {type: string, description: 'The related page of the dashboard, if `PUBLIC_URL` is set'}
-        count: {type: integer, format: int64, description: 'In a `digest`: the number of notifications that it combines, or of overdue executions'}
+        count: {type: integer, format: int64, description: 'For `missed`: the number of scheduled times, of which `scheduled_at` is the oldest. In a `digest`: the number of notifications that it combines, or of overdue executions'}
         from: {type: string, format: date-time, description: 'In a `digest`: the time of the first notification, or the scheduled time of the oldest overdue execution'}
     NotificationTestRequest:
       type: object
@@ -5529,6 +5533,7 @@ components:
         handler: {type: string, description: 'With `reassign`, which needs this or `queue`: the new handler. Jobs without a handler are refused'}
         queue: {type: string, description: 'With `reassign`: the new queue'}
         hold_retries: {type: boolean, description: 'With `pause`: whether retries wait for the resume too, as for a single job'}
+        misfire_policy: {type: string, enum: [fire_all, fire_last, skip], description: 'With `pause` or `resume`: how to handle scheduled times during the pause, as for a single job'}
         ids:
           type: array
           maxItems: 1000
@@ -5561,6 +5566,7 @@ components:
         recurring: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` aren''t one-time jobs'}
         affected: {$ref: '#/components/schemas/Affected'}
         sleeping: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` are sleeping. Omitted if there are none'}
+        catch_up_times: {type: integer, format: int32, description: 'How many held scheduled times a resume runs, counted up to 1,000. Omitted if there are none'}
         dropped_times: {type: integer, format: int32, description: 'How many scheduled times a pause or resume drops, counted up to 1,000. Omitted if there are none, and in the dry run of a pause'}
         in_flight: {type: integer, format: int64, description: 'How many of the cancelled jobs in `done` have an attempt that may have started, and can still complete. Omitted if there are none, and in a dry run'}
     SigningKey:

@@ -69,6 +69,7 @@ public final class JobSchema {
           "waiting_for",
           "resumes_at",
           "sleep_ended",
+          "catch_up_times",
           "dropped_times",
           "attempts_made",
           "child_key",
@@ -338,9 +339,9 @@ public final class JobSchema {
               .from(spec -> spec.policies().misfire())
               .required(POLICIES, 1),
           """
-          Which overdue executions are delivered after an outage: all, only the newest, or none.
-          The default is `fire_last` for a recurring job, and `fire_all` for a one-time job and
-          with `after`\
+          Which overdue executions are delivered after an outage or a pause: all, only the newest,
+          or none. With `fire_all`, `overlap_policy` skips none of the job's own times. The default
+          is `fire_last` for a recurring job, and `fire_all` for a one-time job and with `after`\
           """);
 
   public static final JobField<Duration> MISFIRE_MAX_AGE =
@@ -358,11 +359,11 @@ public final class JobSchema {
               .required(POLICIES, 2)
               .standard("skip"),
           """
-          What happens when an execution is due or triggered while an earlier one is still open.
-          `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
-          skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
-          already have reached the receiver. A one-time job never skips: `skip` acts like `allow`,
-          and with `queue`, all executions wait\
+          What happens when a scheduled time is due while an earlier one is still open. `skip`: it
+          is skipped. `allow`: both run. `queue`: one execution waits, and any more are skipped.
+          `replace`: the earlier one ends as `cancelled`; its call is aborted, but may already have
+          reached the receiver. With `skip` or `queue`, triggers and the executions of a one-time
+          job all wait\
           """);
 
   public static final JobField<Policies.TriggeredRuns> TRIGGERED_RUNS =
@@ -376,7 +377,7 @@ public final class JobSchema {
               .optional(POLICIES, 6),
           """
           Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets \
-          them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set\
+          them `wait` for each other. The default is `wait`\
           """);
 
   public static final JobField<Duration> JITTER =
@@ -588,8 +589,8 @@ public final class JobSchema {
               .reply("Omitted if the default applies"),
           """
           What happens to scheduled executions while no worker offers the `handler`. `wait`, the \
-          default: they wait. `misfire`: `misfire_policy` applies, as after an outage. A busy \
-          worker isn't absent\
+          default: they wait. `misfire`: `misfire_policy: skip` drops them, as after an outage. A \
+          busy worker isn't absent\
           """);
 
   public static final JobField<Target.Completion> COMPLETION =

@@ -48,7 +48,7 @@ import java.util.Optional;
 ///
 /// Under `fire_all`, a job's own times wait for each other instead of being skipped or queued. That
 /// needs no storage, because the job doesn't advance meanwhile. A dependent job has that policy by
-/// default, so its runs wait only if they are backlog, or if the earlier one hasn't started. Under
+/// default, so a run is still skipped if an earlier one began on time and is running. Under
 /// `replace`, only misfires wait, so a call that hangs across a failover is still replaced.
 /// Executions that were due during a pause wait under any misfire policy.
 public final class OverlapRules {
@@ -290,7 +290,9 @@ public final class OverlapRules {
     return entry.cause().origin() == Origin.SCHEDULED
         && overlap != Overlap.REPLACE
         && (job.spec().schedule().hasInstants()
-            || earlier(entry).regular().in(QUEUED).stream().anyMatch(SlotEntry::isFirst));
+            || earlier(entry).regular().in(QUEUED).stream().anyMatch(SlotEntry::isFirst)
+            || earlier(entry).regular().stream()
+                .noneMatch(open -> open.cause().equals(SlotEntry.Cause.SCHEDULE)));
   }
 
   /// Returns whether the state machine may keep a scheduled time despite `skip`, because the earlier
