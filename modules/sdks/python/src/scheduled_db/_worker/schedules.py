@@ -85,7 +85,7 @@ class Schedules:
             job = self._change("PUT", job, "", self._labeled(declared, job))
             info(f'Updated the job "{job["id"]}", because its declaration has changed')
         if job["status"] == "cancelled":
-            warn_once(f'The scheduled job "{job["id"]}" was cancelled. To run it again, delete it')
+            warn_once(f'The scheduled job "{job["id"]}" was cancelled. To run it again, resume it')
         elif job["paused"] and job.get("reason") == _DISABLED:
             self._change("POST", job, "/resume", {})
 

@@ -145,7 +145,7 @@ public final class Jobs {
   }
 
   /**
-   * Resumes a paused job.
+   * Resumes a paused job, or restarts a cancelled recurring job at its next time.
    *
    * @return the resumed job
    */

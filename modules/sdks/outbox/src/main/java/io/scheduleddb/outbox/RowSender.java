@@ -247,7 +247,10 @@ final class RowSender {
     });
   }
 
-  /** Replaces a job. The server keeps a job cancelled if its schedule is the same. */
+  /**
+   * Replaces a job. The server keeps a job cancelled if its schedule is the same, so a recurring
+   * one is then resumed. A one-time job gets its time back only by being created again.
+   */
   private CompletableFuture<?> replace(OutboxRow row, NewJob job) {
     RequestOption secondKey = RequestOption.idempotencyKey(row.key() + "-again");
     Supplier<CompletableFuture<Void>> recreate =
@@ -259,8 +262,12 @@ final class RowSender {
         () -> tracked(() -> jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get());
     return ifRefused(
         tracked(() -> jobs.replace(row.jobId(), job, key(row), trace(row.body())))
-            .thenCompose(
-                stored -> stored.status() == JobStatus.CANCELLED ? startOver.get() : done()),
+            .thenCompose(stored -> {
+              if (stored.status() != JobStatus.CANCELLED) {
+                return done();
+              }
+              return stored.isRecurring() ? resume(stored) : startOver.get();
+            }),
         // An earlier attempt may have ended between the deletion and the second request.
         problem ->
             Refusal.of(problem) == Refusal.APPLIED_AND_DELETED
@@ -268,6 +275,15 @@ final class RowSender {
                 : returnsToCancelledTime(row, problem)
                     .thenCompose(returns ->
                         returns ? startOver.get() : CompletableFuture.failedFuture(problem)));
+  }
+
+  /**
+   * Restarts a cancelled job. The revision keeps a delayed request from undoing a later
+   * cancellation. If it has changed, the row is sent again.
+   */
+  private CompletableFuture<Void> resume(Job cancelled) {
+    RequestOption unchanged = RequestOption.ifRevision(cancelled.revision());
+    return CompletableFuture.allOf(tracked(() -> jobs.resume(cancelled.id(), unchanged)));
   }
 
   /**

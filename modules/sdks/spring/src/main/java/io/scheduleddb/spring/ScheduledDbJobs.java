@@ -168,7 +168,10 @@ public final class ScheduledDbJobs {
   private String replaceNow(NewJob copy) {
     String id = requiredId(copy);
     // The server keeps a job cancelled if its schedule is the same.
-    if (client.jobs().replace(id, copy).status() == JobStatus.CANCELLED) {
+    var stored = client.jobs().replace(id, copy);
+    if (stored.status() == JobStatus.CANCELLED && stored.isRecurring()) {
+      client.jobs().resume(id);
+    } else if (stored.status() == JobStatus.CANCELLED) {
       client.jobs().delete(id);
       client.jobs().replace(id, copy);
     }

@@ -141,7 +141,7 @@ final class SyncRound {
     }
     job = declaration.matches(job) ? job : redeclared(declaration, job);
     if (job.status() == JobStatus.CANCELLED) {
-      warnings.put(job.id(), "was cancelled. To run it again, delete it");
+      warnings.put(job.id(), "was cancelled. To run it again, resume it");
     } else if (job.status() == JobStatus.PAUSED && job.reason().equals(Optional.of(DISABLED))) {
       client.jobs().resume(job.id(), unchanged(job));
       LOG.info("Resumed the job \"" + job.id() + "\", because its method is enabled");

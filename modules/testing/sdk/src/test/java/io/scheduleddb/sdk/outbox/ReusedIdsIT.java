@@ -125,6 +125,22 @@ class ReusedIdsIT extends OutboxTestBase {
     assertEquals(EMPTY, outbox.status());
   }
 
+  @Test
+  void aScheduleThatIsSwitchedOffAndOnKeepsItsHistory() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    NewJob job = NewJob.cron("0 * * * *", ZoneOffset.UTC).id("cron");
+    outbox.replace(connection, job);
+    commitAndFlush();
+    NODE.advance(HOUR);
+    outbox.cancel(connection, "cron");
+    commitAndFlush();
+    outbox.replace(connection, job);
+    commitAndFlush();
+    NODE.advance(HOUR);
+    assertEquals(2, NODE.client().jobs().executions("cron").count());
+    assertEquals(EMPTY, outbox.status());
+  }
+
   @ParameterizedTest
   @EnumSource
   void afterAnOutageOnlyTheLastVersionOfAJobRuns(TestDatabase kind) throws Exception {
