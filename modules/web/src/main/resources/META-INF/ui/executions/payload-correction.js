@@ -2,13 +2,14 @@
 import { toast } from '../components/dialogs.js';
 import { validJson } from '../forms/field-values.js';
 import { loadJob, updateJob } from '../jobs/job-api.js';
-import { exchange, post } from '../lib/api.js';
+import { exchange, get, post } from '../lib/api.js';
 import { compact, indent } from '../lib/json-text.js';
-import { jobPath } from '../lib/links.js';
+import { jobPath, query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 
 const MIN_ROWS = 4;
 const MAX_ROWS = 12;
+const MAX_SEARCHED_EXECUTIONS = 200;
 const NOTIFICATION_ID = /^notice-(overflow$|\d+-\d+-)/;
 
 /**
@@ -30,14 +31,36 @@ function editor(payload, hint, readonly = false) {
   };
 }
 
-/** @type {(job: Api.Job, payload: string) => Correction} a redelivery would ignore a change to the job */
-const byTrigger = (job, payload) => ({
+/** @type {(scheduledAt: string) => string} the reason that links a new execution to the one that it corrects */
+const reasonOf = scheduledAt => `corrects the execution of ${new Date(scheduledAt).toISOString()}`;
+
+/**
+ * Looks among a job's latest executions for one that has run in the place of another.
+ * @param {Api.Job} job
+ * @param {string} scheduledAt
+ * @returns {Promise<string|undefined>} a warning if there is one
+ */
+export async function correctionWarning(job, scheduledAt) {
+  const filter = { job: job.id, status: 'open,completed,unknown', limit: MAX_SEARCHED_EXECUTIONS };
+  /** @type {{executions: Api.SettledExecution[]}} */
+  const { executions } = await get(pathOf(job, `/executions${query(filter)}`));
+  const found = executions.find(each => each.reason === reasonOf(scheduledAt));
+  return found && `This execution was already corrected as ${found.execution_id}, so its work may be done twice.`;
+}
+
+/** @type {(job: Api.Job, scheduledAt: string, payload: string) => Correction} a redelivery would keep the payload */
+const byTrigger = (job, scheduledAt, payload) => ({
   ...editor(payload, 'This execution keeps its own payload. If you edit it, a new execution starts from the beginning'
     + ' instead, with another ID.'),
   action: 'Run as a new execution',
   startsOver: true,
   run: async text => {
-    await post(pathOf(job, `${jobPath(job.id)}/trigger`), `{"payload":${validJson(text, '')}}`);
+    const body = `{"payload":${validJson(text, '')},"reason":${JSON.stringify(reasonOf(scheduledAt))}}`;
+    const warning = await correctionWarning(job, scheduledAt);
+    if (warning) {
+      throw new Error(`${warning} Nothing was started.`);
+    }
+    await post(pathOf(job, `${jobPath(job.id)}/trigger`), body);
     toast('A new execution was started with this payload.');
   },
 });
@@ -79,13 +102,14 @@ function byUpdate(loaded) {
 
 /**
  * @param {Api.Job} job
+ * @param {string} scheduledAt
  * @param {string|undefined} ownPayload the JSON text of the execution's `own_payload`
  * @param {Rights} [can]
  * @returns {Promise<Correction|undefined>} undefined if the user has no payload to correct
  */
-export async function loadCorrection(job, ownPayload, can) {
+export async function loadCorrection(job, scheduledAt, ownPayload, can) {
   if (ownPayload !== undefined) {
-    return byTrigger(job, ownPayload);
+    return byTrigger(job, scheduledAt, ownPayload);
   }
   const hasPayload = job.handler || (job.payload !== undefined && !NOTIFICATION_ID.test(job.id));
   return can?.write && hasPayload ? byUpdate(await loadJob(job.id, job.namespace)) : undefined;

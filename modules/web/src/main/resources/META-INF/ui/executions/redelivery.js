@@ -126,6 +126,16 @@ function repetitionWarning(execution, job) {
     : undefined;
 }
 
+/** @type {(execution: Target, job: Api.Job, attempts: number) => string|undefined} why its work may have been done */
+function uncertaintyWarning({ outcome }, job, attempts) {
+  if (outcome === 'unknown') {
+    return 'The outcome of this execution is unknown, so it may have run already.';
+  }
+  return job.delivery === 'at_most_once' && attempts > 0
+    ? 'This job is meant to run at most once, and this execution has already been attempted.'
+    : undefined;
+}
+
 /**
  * Asks how to redeliver an execution, offering the options that apply to its job.
  * @param {Target} listed
@@ -143,27 +153,30 @@ export async function confirmRedelivery(listed, can, onChange, onlyIfNeeded = fa
   if (job.after && execution.outcome === 'skipped') {
     return confirmBypass(execution, onChange);
   }
-  const warning = repetitionWarning(execution, job);
+  const { correctionWarning, loadCorrection } = await import('./payload-correction.js');
+  const ownPayload = members(json).get('own_payload');
+  const warning = repetitionWarning(execution, job)
+    ?? (ownPayload === undefined ? undefined : await correctionWarning(job, execution.scheduled_at));
+  const doubt = warning ? undefined : uncertaintyWarning(execution, job, JSON.parse(json).attempts?.length ?? 0);
   const canResume = (job.handler || job.completion) && execution.outcome !== 'completed';
   const steps = job.handler && canResume ? await loadSteps(pathTo(execution)) : [];
   const restarts = steps.length > 0 && (JSON.parse(json).input?.handler ?? job.handler) !== job.handler;
   if (!warning && !restarts && repairableChildren(execution, steps) > 0) {
     return confirmChildRepair(execution, repairableChildren(execution, steps), onChange);
   }
-  const { loadCorrection } = await import('./payload-correction.js');
-  const correction = warning ? undefined : await loadCorrection(job, members(json).get('own_payload'), can);
-  if (onlyIfNeeded && !warning && !canResume && !correction) {
+  const correction = warning ? undefined : await loadCorrection(job, execution.scheduled_at, ownPayload, can);
+  if (onlyIfNeeded && !warning && !doubt && !canResume && !correction) {
     return redeliver(execution).then(onChange);
   }
   const options = [
     ...canResume ? [['resume', 'Resume from the last checkpoint, if the job saved one']] : [],
     ...dependents.jobs.length > 0 ? [['include_dependents', 'Also repeat the jobs that depend on it']] : [],
   ];
-  const risky = Boolean(warning) || restarts;
+  const risky = Boolean(warning ?? doubt) || restarts;
   return confirmAction({
     title: 'Redeliver this execution?',
     text: html`
-      ${[warning, restarts && RESTART_HINT, job.paused && PAUSE_HINT].map(text => text && html`
+      ${[warning ?? doubt, restarts && RESTART_HINT, job.paused && PAUSE_HINT].map(text => text && html`
         <p class="notice warn">${text}</p>`)}
       It runs again with the same execution ID, using the job's current settings.
       ${steps.length > 0 && !restarts

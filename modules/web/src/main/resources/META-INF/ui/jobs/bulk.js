@@ -24,7 +24,12 @@ export const JOB_ACTIONS = {
   retry: { label: 'Retry now', verb: 'Retry', past: 'retried', permission: 'trigger' },
   move: { label: 'Move', past: 'moved', permission: 'write' },
   reassign: { label: 'Reassign', past: 'reassigned', permission: 'write' },
-  cancel: { label: 'Cancel', past: 'cancelled', permission: 'write', warning: 'Cancelled jobs stop permanently.' },
+  cancel: {
+    label: 'Cancel',
+    past: 'cancelled',
+    permission: 'write',
+    warning: 'Their open executions are cancelled too. Only recurring jobs can be resumed afterward.',
+  },
   delete: {
     label: 'Delete',
     past: 'deleted',

@@ -127,7 +127,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
     title: `Cancel ${name}?`,
     text: html`
       ${job.sleeping && html`<p class="notice warn">This job is sleeping, and will continue by itself.</p>`}
-      The job stops permanently. Its history is kept.`,
+      The job stops ${job.type === 'one_time' ? 'permanently' : 'until you resume it'}. Its history is kept.`,
     action: 'Cancel job',
     risky: true,
     run: async () => {
@@ -170,7 +170,8 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const run = job.retrying
     ? button('Retry now', () => report(retryNow(job.id, can), 'retry started'))
     : button('Run now', trigger);
-  const toggle = job.status === 'paused'
+  const canRestart = job.status === 'cancelled' && job.type !== 'one_time';
+  const toggle = job.status === 'paused' || canRestart
     ? button('Resume', resume)
     : button('Pause', () => report(pause(`${path}/pause`), 'paused'));
   return html`
@@ -179,7 +180,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
       ${(job.cron_expression || job.interval || job.rrule) && button('Backfill', () => backfill(job, onChange))}`}
     ${can.write && html`
       ${job.health?.reason === 'failed' && button('Acknowledge', acknowledge)}
-      ${active && toggle}
+      ${(active || canRestart) && toggle}
       ${!isChild && html`
         <a class="button" href=${jobLink(job.id, { edit: 1 })}>Edit</a>
         <a class="button" href="#/jobs/new${query({ like: job.id })}">Clone</a>`}

@@ -387,6 +387,26 @@ class DashboardOnCallIT {
 
     String leased = post("/queues/reindex/leases", "{'handlers':['reindex']}").body();
     assertTrue(leased.contains("\"data\":42"), leased);
+
+    browser.click("Redeliver").sees("was already corrected").sees("Redeliver anyway");
+  }
+
+  @Test
+  void theRedeliveryOfAnAtMostOnceExecutionWarns() throws Exception {
+    create("payout", "payout", "'manual':true,'delivery':'at_most_once'");
+    Object at = post("/jobs/payout/trigger", "{}").json().get("scheduled_at");
+    post(lease("payout") + "/fail", "{'final':true}");
+
+    browser.open("executions/payout/" + at).click("Redeliver");
+    browser.sees("meant to run at most once").sees("Redeliver anyway");
+  }
+
+  @Test
+  void aCancelledScheduleIsResumed() throws Exception {
+    create("digest", "digest", "'cron_expression':'0 2 * * *'");
+    post("/jobs/digest/cancel", "{}");
+
+    browser.open("jobs/digest").click("Resume").sees("digest: resumed");
   }
 
   @Test
