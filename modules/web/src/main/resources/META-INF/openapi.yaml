@@ -384,7 +384,8 @@ paths:
         Select the jobs with at least one filter parameter, or list them as `ids` in the body. Each job is changed independently: a job
         that can't be changed is reported in `refusals` and doesn't affect the others. The node logs a `bulk-action` event.
         With `reassign`, a filter without `status` leaves out completed and cancelled jobs. A filter selects notification
-        jobs only if it has one of their labels, such as `notice:true`.
+        jobs only if it has one of their labels, such as `notice:true`. With `resume`, a filter restarts cancelled
+        recurring jobs only if its `status` includes `cancelled`.
       parameters:
         - name: dry_run
           in: query
@@ -641,7 +642,7 @@ paths:
     post:
       tags: [jobs]
       operationId: resumeJob
-      summary: Resume a paused job
+      summary: Resume a paused job, or restart a cancelled recurring job
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - name: dry_run

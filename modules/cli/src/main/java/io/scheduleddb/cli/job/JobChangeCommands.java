@@ -92,9 +92,9 @@ public final class JobChangeCommands {
                 "scheduled-db jobs pause nightly-report --until 2h --reason maintenance",
                 "scheduled-db jobs pause -l campaign=spring")
             .runsAgainstServer(invocation -> run(Change.PAUSE, invocation)),
-        command(Change.RESUME, "Resume paused jobs.")
+        command(Change.RESUME, "Resume paused jobs, or restart cancelled schedules.")
             .runsAgainstServer(invocation -> run(Change.RESUME, invocation)),
-        command(Change.CANCEL, "Cancel jobs permanently, keeping their history, or one execution.")
+        command(Change.CANCEL, "Cancel jobs, keeping their history, or one execution.")
             .examples(
                 "scheduled-db jobs cancel nightly-report",
                 "scheduled-db jobs cancel nightly-report@1798077600000")
