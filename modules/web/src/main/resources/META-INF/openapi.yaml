@@ -4158,6 +4158,7 @@ components:
       properties:
         scheduled_at: {type: string, format: date-time}
         local_time: {type: string, example: '2030-01-01T09:00:00.000+01:00'}
+        reason: {type: string, description: 'Why an edit of the schedule has left out the time before this one. Only in the response to a change or its dry run'}
     Preview:
       type: object
       additionalProperties: true

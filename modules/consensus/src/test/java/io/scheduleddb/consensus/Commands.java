@@ -48,12 +48,15 @@ import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Cadence;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
@@ -363,7 +366,17 @@ public final class Commands {
         random.nextBoolean()
             ? QueuePlacement.NONE
             : new QueuePlacement(maybe(this::text), random.nextInt(10), maybe(this::text)),
-        notifications());
+        notifications(),
+        random.nextInt(4) == 0 ? edit() : null);
+  }
+
+  private ScheduleEdit edit() {
+    LocalDate date = LocalDate.ofInstant(time(), ZoneOffset.UTC);
+    return new ScheduleEdit(
+        time(),
+        maybe(() -> new ScheduleEdit.Run(date, any(Cadence.values()))),
+        maybe(this::time),
+        maybe(this::time));
   }
 
   private Exclusions calendar() {

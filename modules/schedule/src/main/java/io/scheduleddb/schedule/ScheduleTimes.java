@@ -22,6 +22,7 @@ final class ScheduleTimes {
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
 
   private final Bounds bounds;
+  private final @Nullable Instant start;
   private final Successor successor;
 
   @FunctionalInterface
@@ -31,6 +32,7 @@ final class ScheduleTimes {
 
   ScheduleTimes(JobSpec job) {
     bounds = job.bounds();
+    start = start(job);
     successor =
         switch (job.schedule()) {
           case Schedule.Once once -> after -> once.due().isAfter(after) ? once.due() : null;
@@ -42,9 +44,15 @@ final class ScheduleTimes {
         };
   }
 
+  /// Returns the later of the job's start and the period with which an edited schedule begins.
+  private static @Nullable Instant start(JobSpec job) {
+    Instant start = job.bounds().start();
+    Instant begins = job.edit() == null ? null : job.edit().begins();
+    return begins == null || (start != null && start.isAfter(begins)) ? start : begins;
+  }
+
   /// Returns the first instant after `after` and within the job's bounds, or null if there is none.
   @Nullable Instant next(Instant after) {
-    Instant start = bounds.start();
     Instant due = unbounded(start != null && start.isAfter(after) ? start.minusNanos(1) : after);
     Instant last = Objects.requireNonNullElse(bounds.last(), LAST);
     return due != null && (due.isAfter(last) || due.isAfter(LAST)) ? null : due;

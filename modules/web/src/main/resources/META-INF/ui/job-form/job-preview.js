@@ -1,11 +1,11 @@
 // Validates a draft while the user types, and shows when the job would run.
 import { html, useEffect, useMemo, useState } from '../standalone.module.js';
 import { muted } from '../components/data.js';
-import { Panel } from '../components/page.js';
+import { asSentence, Panel } from '../components/page.js';
 import { previewJob } from '../jobs/job-api.js';
 import { ConnectionError } from '../lib/api.js';
 import { useConnection } from '../lib/connection.js';
-import { dateTime, relative } from '../lib/format.js';
+import { dateTime, inLocalTime, relative } from '../lib/format.js';
 import { objectText } from '../lib/json-text.js';
 import { displayZone } from '../lib/time.js';
 import { jobOf } from './job-draft.js';
@@ -16,6 +16,7 @@ const PREVIEW_DELAY_MS = 300;
  * @typedef {object} Preview
  * @property {Fields} [job] the current draft, unless one of its inputs is malformed
  * @property {string[]} [next]
+ * @property {string} [reason] why the time before the first of `next` is left out
  * @property {string} [zone] the time zone of the job that `next` belongs to
  * @property {string} [retries] the retry policy in words
  * @property {string[]} [warnings]
@@ -24,8 +25,8 @@ const PREVIEW_DELAY_MS = 300;
 
 /** @type {(job: Fields, id?: string) => Promise<Preview>} */
 async function dryRun(job, id) {
-  const { next, retries, warnings, job: canonical } = await previewJob(objectText(job), id);
-  return { next, retries, warnings, zone: JSON.parse(canonical.get('time_zone') ?? '""') };
+  const { next, reason, retries, warnings, job: canonical } = await previewJob(objectText(job), id);
+  return { next, reason, retries, warnings, zone: JSON.parse(canonical.get('time_zone') ?? '""') };
 }
 
 /**
@@ -65,7 +66,7 @@ export function usePreview(schema, draft, id) {
 }
 
 /** @param {{preview: Preview}} props */
-export function PreviewPanel({ preview: { next, zone: jobZone, retries, warnings = [], error } }) {
+export function PreviewPanel({ preview: { next, reason, zone: jobZone, retries, warnings = [], error } }) {
   const zone = displayZone(jobZone);
   const none = next ? 'No executions are scheduled.' : 'Enter a valid job to see a preview.';
   return html`
@@ -75,6 +76,7 @@ export function PreviewPanel({ preview: { next, zone: jobZone, retries, warnings
           <ul class="plain">${next.map(due => html`
             <li>${dateTime(due, zone, true)} ${muted(relative(due))}</li>`)}</ul>`
           : muted(none)}
+        ${reason && html`<div class="notice">${asSentence(inLocalTime(reason))}</div>`}
         ${retries && html`<div>${muted('Retries:')} ${retries}</div>`}
         ${error instanceof Error && html`<div class="wrong">${error.message}</div>`}
         ${warnings.map(warning => html`<div class="notice warn">Warning: ${warning}</div>`)}

@@ -59,13 +59,15 @@ export async function loadJob(id, namespace) {
  * Validates a job and returns its next scheduled times.
  * @param {string} json the complete job
  * @param {string} [id] the job that it would replace
- * @returns {Promise<{job: Fields, next: string[], retries?: string, warnings: string[]}>} `job` is in its stored form
+ * @returns {Promise<{job: Fields, next: string[], reason?: string, retries?: string, warnings: string[]}>} `job` is in
+ *   its stored form, and `reason` says why an earlier time is left out
  */
 export async function previewJob(json, id) {
   const response = await exchange(id ? 'PUT' : 'POST', `${id ? jobPath(id) : '/jobs'}?dry_run=true`, json);
   const job = members(members(response.json).get('job') ?? '{}');
   const { next, retry_summary: retries } = JSON.parse(response.json);
-  return { job, next, retries, warnings: response.warnings };
+  const reason = JSON.parse(job.get('next') ?? '[]')[0]?.reason;
+  return { job, next, reason, retries, warnings: response.warnings };
 }
 
 /**

@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.Target.Body;
 import io.scheduleddb.api.job.Target.Completion;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Cadence;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
@@ -62,6 +63,9 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
   public static final ProtoEnums<DeclarationState> DECLARATION =
       new ProtoEnums<>(
           List.of(DeclarationState.NONE, DeclarationState.DECLARED, DeclarationState.MARKER));
+  public static final ProtoEnums<Cadence> CADENCE =
+      new ProtoEnums<>(
+          List.of(Cadence.DAY, Cadence.WEEK, Cadence.MONTH, Cadence.QUARTER, Cadence.YEAR));
   public static final ProtoEnums<AuditMode> AUDIT_MODE =
       new ProtoEnums<>(
           List.of(

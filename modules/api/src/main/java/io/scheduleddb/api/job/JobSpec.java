@@ -5,8 +5,10 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param exclude the times excluded from the schedule; none for a one-time job
 /// @param placement the job's queue, priority and concurrency key
 /// @param notifications the job's notification rules
+/// @param edit what the last change of the schedule has decided, or null
 public record JobSpec(
     JobId id,
     Schedule schedule,
@@ -31,7 +34,8 @@ public record JobSpec(
     @Nullable Duration jitter,
     JobExclusions exclude,
     QueuePlacement placement,
-    JobNotifications notifications) {
+    JobNotifications notifications,
+    @Nullable ScheduleEdit edit) {
   /// The latest start time. Later instants encode the states of waiting executions.
   public static final Instant LAST_START = Instant.parse("9999-12-31T23:59:59.997Z");
 
@@ -39,6 +43,34 @@ public record JobSpec(
 
   public JobSpec {
     Invariant.check(jitter == null || jitter.toMillis() >= 1, "jitter below 1 ms", id);
+  }
+
+  /// Creates a spec whose schedule hasn't been edited.
+  public JobSpec(
+      JobId id,
+      Schedule schedule,
+      Bounds bounds,
+      Policies policies,
+      Target target,
+      RetryPolicy retry,
+      JobMetadata metadata,
+      @Nullable Duration jitter,
+      JobExclusions exclude,
+      QueuePlacement placement,
+      JobNotifications notifications) {
+    this(
+        id,
+        schedule,
+        bounds,
+        policies,
+        target,
+        retry,
+        metadata,
+        jitter,
+        exclude,
+        placement,
+        notifications,
+        null);
   }
 
   /// Creates a spec with no jitter, exclusions or queue.
@@ -99,11 +131,17 @@ public record JobSpec(
     return zone != null ? zone : own != null ? own.zone() : "UTC";
   }
 
-  /// Returns whether this spec and `other` have the same scheduled times.
+  /// Returns whether this spec and `other` ask for the same scheduled times. The [#edit] isn't
+  /// part of a request, and doesn't count.
   public boolean isDueAs(JobSpec other) {
     return schedule.equals(other.schedule)
         && bounds.equals(other.bounds)
         && exclude.equals(other.exclude);
+  }
+
+  /// Returns a copy with the given edit. Without one, no times are left out.
+  public JobSpec withEdit(@Nullable ScheduleEdit other) {
+    return Objects.equals(edit, other) ? this : copy(it -> it.edit = other);
   }
 
   /// Returns the approximate size of the variable-length fields, in characters: a few hundred for
@@ -161,6 +199,7 @@ public record JobSpec(
     public JobExclusions exclude = JobSpec.this.exclude;
     public QueuePlacement placement = JobSpec.this.placement;
     public JobNotifications notifications = JobSpec.this.notifications;
+    public @Nullable ScheduleEdit edit = JobSpec.this.edit;
 
     private Changes() {}
   }
@@ -180,6 +219,7 @@ public record JobSpec(
         it.jitter,
         it.exclude,
         it.placement,
-        it.notifications);
+        it.notifications,
+        it.edit);
   }
 }

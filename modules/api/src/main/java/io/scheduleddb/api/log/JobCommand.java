@@ -223,7 +223,7 @@ public sealed interface JobCommand extends Command {
             CommandType.define(1, CreateJob.class)
                 .write(Types::writeCreate)
                 .readInOrder(Types::readCreate)
-                .since(it -> Math.max(LogFormat.OLDEST_WRITTEN, JobSchema.since(it.spec())))
+                .since(it -> format(it.spec()))
                 .auditSubject(it -> it.spec().id().value())
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.spec()))
@@ -347,6 +347,11 @@ public sealed interface JobCommand extends Command {
                 .advancesNoJob());
 
     private Types() {}
+
+    private static int format(JobSpec spec) {
+      int oldest = spec.edit() == null ? LogFormat.OLDEST_WRITTEN : LogFormat.VERSION_2_0;
+      return Math.max(oldest, JobSchema.since(spec));
+    }
 
     private static int format(List<CreateJob> jobs) {
       return jobs.stream().mapToInt(LogFormat::of).reduce(LogFormat.OLDEST_WRITTEN, Math::max);

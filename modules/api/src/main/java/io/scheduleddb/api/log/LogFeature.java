@@ -195,6 +195,8 @@ public enum LogFeature {
 
   /// The retention keeps the latest executions of a recurring job.
   KEPT_LATEST_EXECUTIONS(VERSION_2_0),
+  /// A job keeps what an edit of its schedule has decided about the current period.
+  SCHEDULE_EDITS(VERSION_2_0),
   /// A lease that was granted ahead is released when it expires, unless it is known to have
   /// started.
   EXPIRY_RELEASES_AHEAD(VERSION_2_0),

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import io.scheduleddb.api.schema.JobField.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,6 +62,10 @@ public final class JobSpecCodec {
     steps.put(
         ScheduleCodec.AFTER,
         (out, spec) -> ScheduleCodec.writeWithoutInstants(out, spec.schedule()));
+    steps.put(
+        ScheduleEditCodec.FIELD,
+        (out, spec) ->
+            out.maybeMessage(ScheduleEditCodec.FIELD, spec.edit(), ScheduleEditCodec::write));
     return List.copyOf(steps.values());
   }
 
@@ -180,12 +185,15 @@ public final class JobSpecCodec {
   static JobSpec read(ProtoReader in, Consumer<JobValues> others) {
     JobValues values = new JobValues();
     @Nullable Schedule schedule = null;
+    @Nullable ScheduleEdit edit = null;
     setZeroValues(JobPart.SPEC, values);
     setZeroValues(JobPart.POLICIES, values);
     while (in.next()) {
       JobPart part = part(in.field());
       if (ScheduleCodec.isSchedule(in.field())) {
         schedule = ScheduleCodec.read(in);
+      } else if (in.field() == ScheduleEditCodec.FIELD) {
+        edit = in.message(ScheduleEditCodec::read);
       } else if (part == null) {
         read(in, JobPart.SPEC, values);
       } else {
@@ -197,7 +205,7 @@ public final class JobSpecCodec {
       throw new UnreadableMessageException("a job without a schedule or a target");
     }
     others.accept(values);
-    return values.spec(schedule);
+    return values.spec(schedule).withEdit(edit);
   }
 
   private static @Nullable JobPart part(int number) {

@@ -105,7 +105,7 @@ public record Explanation(
     JITTER,
     /// A user requested the execution.
     REQUESTED,
-    /// The execution came from an earlier schedule of the job.
+    /// The execution came from an earlier schedule of the job, or its period has run under one.
     EARLIER_SCHEDULE,
     /// An attempt was made.
     ATTEMPT,

@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Cadence;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -221,6 +222,14 @@ public interface JobService {
   /// @param next at least two of the job's upcoming scheduled times, or all of them
   String retrySummary(JobSpec spec, List<Instant> next);
 
+  /// Returns the run that a job loses by changing to `after`, or null.
+  ///
+  /// @param next the first time of the new schedule
+  @Nullable DroppedPeriod droppedPeriod(Job before, JobSpec after, Instant next);
+
+  /// The time of an old schedule whose period has no run under the new one.
+  record DroppedPeriod(Instant due, Cadence cadence) {}
+
   /// The job that a draft would create.
   record Preview(JobSpec spec, Outlook outlook) {}
 
@@ -229,7 +238,12 @@ public interface JobService {
   /// @param normalized the cron expression in canonical form; null for other schedules
   /// @param dst the DST rules; null if they don't apply to the schedule
   /// @param next the upcoming scheduled times, starting with the pending one
-  record Outlook(@Nullable String normalized, @Nullable DstRules dst, List<Instant> next) {
+  /// @param reason why an edit has left out the time before the first of `next`, or null
+  record Outlook(
+      @Nullable String normalized,
+      @Nullable DstRules dst,
+      List<Instant> next,
+      @Nullable String reason) {
     public Outlook {
       next = List.copyOf(next);
     }

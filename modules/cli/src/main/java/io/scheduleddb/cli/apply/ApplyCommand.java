@@ -93,8 +93,9 @@ public final class ApplyCommand {
     try {
       // Only the server knows whether a change revives a job. Its dry run warns if it doesn't.
       String previewed = pauses(change) ? "paused" : "";
+      JsonObject stored = change.isNeeded() && !dryRun ? put(change) : null;
       String halt =
-          !change.isNeeded() ? change.halt() : dryRun ? previewed : Change.haltOf(put(change));
+          stored != null ? Change.haltOf(stored) : change.isNeeded() ? previewed : change.halt();
       if (pauses(change) && halt.equals("paused")) {
         pausedJobs.add(change.resource().name());
       }
@@ -106,6 +107,14 @@ public final class ApplyCommand {
                 .formatted(change.resource().title()));
       }
       change.differences().forEach(line -> terminal.show("  " + line));
+      // The response for a paused job has no times.
+      String nextTime =
+          stored != null && stored.containsKey("next")
+              ? Change.nextTimeOf(stored)
+              : change.nextTime();
+      if (change.isNeeded() && !nextTime.isEmpty()) {
+        terminal.say("  " + nextTime);
+      }
     } catch (RefusedException e) {
       failed = true;
       String reason = e.isChanged() ? "modified concurrently by another client" : e.detail();

@@ -13,13 +13,26 @@ import org.jspecify.annotations.Nullable;
 /// @param after the resource after the change
 /// @param relinks whether a predecessor of the job is created, which changes the job in any case
 /// @param halt why the stored resource doesn't run, such as `paused`; empty if it does
+/// @param nextTime the result of [#nextTimeOf] for the dry run
 record Change(
     Resource resource,
     String revision,
     @Nullable JsonObject before,
     JsonObject after,
     boolean relinks,
-    String halt) {
+    String halt,
+    String nextTime) {
+  /// Returns a job's next time with its reason if the server states one, or else an empty string.
+  static String nextTimeOf(JsonObject job) {
+    return JsonFields.objects(job, "next").stream()
+        .filter(time -> time.containsKey("reason"))
+        .map(time ->
+            "runs next at %s: %s"
+                .formatted(JsonFields.text(time, "local_time"), JsonFields.text(time, "reason")))
+        .findFirst()
+        .orElse("");
+  }
+
   /// Returns the state of a job or queue if it keeps it from running, or else an empty string.
   static String haltOf(JsonObject resource) {
     String status =

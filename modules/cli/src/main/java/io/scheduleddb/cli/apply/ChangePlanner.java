@@ -102,6 +102,7 @@ final class ChangePlanner {
         stored == null ? null : JsonDocuments.without(stored.body(), times),
         after,
         false,
+        "",
         "");
   }
 
@@ -133,7 +134,8 @@ final class ChangePlanner {
         JsonDocuments.without(before, state),
         JsonDocuments.without(after, state),
         false,
-        Change.haltOf(before));
+        Change.haltOf(before),
+        "");
   }
 
   private Change job(Resource job) {
@@ -149,9 +151,10 @@ final class ChangePlanner {
             job.with(body),
             stored == null ? "" : stored.revision(),
             before,
-            after,
+            JobDocuments.editable(after),
             graph.followsCreated(body),
-            stored == null ? "" : Change.haltOf(stored.body()));
+            stored == null ? "" : Change.haltOf(stored.body()),
+            Change.nextTimeOf(after));
     graph.add(change);
     return change;
   }
@@ -161,7 +164,7 @@ final class ChangePlanner {
     // If-Match, it would only warn of dependents.
     String[] condition = {before == null ? "If-None-Match" : "If-Match", "*"};
     try {
-      return JobDocuments.editable(preview(job, body, condition).getJsonObject("job"));
+      return preview(job, body, condition).getJsonObject("job");
     } catch (RefusedException e) {
       // Dependents prevent a change of type, and the server can't know that they will be gone.
       if (before != null && e.isConflict() && graph.losesDependent(job.name())) {

@@ -8,12 +8,14 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.SchedulePeriods;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +67,7 @@ public final class Explainer {
     }
     boolean stored =
         known ? origin(execution, entry) == Origin.SCHEDULED : at.equals(job.nextDue());
-    DueStatus dueStatus = dueStatus(job.spec(), at, stored);
+    DueStatus dueStatus = dueStatus(specAt(job, at), at, stored);
     List<Reason> reasons = new ArrayList<>();
     boolean due = Boolean.TRUE.equals(dueStatus.due);
     if (due || !known) {
@@ -98,6 +100,12 @@ public final class Explainer {
     Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;
     Instant after = Boolean.FALSE.equals(dueStatus.due) ? dueTimes.next(job.spec(), at) : null;
     return new Explanation(job, at, verdict, dueStatus.due, reasons, execution, before, after);
+  }
+
+  /// An edit leaves out only times that follow it.
+  private static JobSpec specAt(Job job, Instant at) {
+    ScheduleEdit edit = job.spec().edit();
+    return edit == null || at.isAfter(edit.at()) ? job.spec() : job.spec().withEdit(null);
   }
 
   private void addUniqueKey(Job job, Uniqueness unique, Instant now, List<Reason> reasons) {
@@ -151,6 +159,13 @@ public final class Explainer {
               ? stored
               : dueTimes.isDue(spec, at);
       List<Reason> reasons = new ArrayList<>(dueTimes.reasons(spec, at));
+      String leftOut =
+          !due && spec.edit() != null && dueTimes.isDue(spec.withEdit(null), at)
+              ? new SchedulePeriods(dueTimes, spec).leftOutAfter(at.minusMillis(1))
+              : null;
+      if (leftOut != null) {
+        reasons.add(Reason.of(Code.EARLIER_SCHEDULE, leftOut));
+      }
       if (due && spec.jitter() != null) {
         reasons.add(
             Reason.of(Code.JITTER, "jitter delays its start by " + DurationText.of(spec.offset()))

@@ -98,6 +98,6 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
         last != null
             || (spec.schedule() instanceof Schedule.Recurrence rule
                 && rule.rule().contains("UNTIL="));
-    return (hasAnchor && hasEnd) || dueTimes.next(spec, Instant.EPOCH) != null;
+    return (hasAnchor && hasEnd) || dueTimes.next(spec.withEdit(null), Instant.EPOCH) != null;
   }
 }

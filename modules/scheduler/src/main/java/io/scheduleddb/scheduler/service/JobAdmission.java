@@ -26,6 +26,7 @@ import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.SchedulePeriods;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +91,8 @@ public final class JobAdmission {
   Instant firstDue(JobDraft draft, JobSpec spec, Instant now) {
     Instant run = ScheduleParser.firstRun(draft);
     if (run == null) {
-      return firstDue(spec, now);
+      Instant past = draft.isPaused() ? null : movedIntoPast(spec, now);
+      return past != null ? past : firstDue(spec, now);
     }
     checkEnd(spec.bounds(), now);
     String exclusion = dueTimes.exclusion(spec, run);
@@ -99,6 +101,14 @@ public final class JobAdmission {
     }
     Instant first = run.truncatedTo(ChronoUnit.MILLIS);
     return first.isAfter(now) ? first : now.truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
+  }
+
+  /// Returns the past time to which `previous_day` moves a run that a new job still owes, or null.
+  private @Nullable Instant movedIntoPast(JobSpec spec, Instant now) {
+    Instant past = new SchedulePeriods(dueTimes, spec).movedIntoPast(now);
+    Instant purged =
+        past == null ? null : commandClient.reader().earlyPurge().purgedThrough(spec.id());
+    return past != null && (purged == null || purged.isBefore(past)) ? past : null;
   }
 
   /// Returns the complete spec, without checking that the job is ever due.
@@ -409,6 +419,10 @@ public final class JobAdmission {
             case Schedule.Manual _ -> "/manual";
             case Schedule.Once _, Schedule.Every _, Schedule.EveryPeriod _ -> "/interval";
           };
+      String leftOut = new SchedulePeriods(dueTimes, spec).leftOutAfter(now);
+      if (leftOut != null) {
+        throw bad(field, "has no time left: " + leftOut + "; set a new start_date to run then");
+      }
       String why = last == null ? "is never due" : "is not due before last_date " + last;
       throw bad(field, spec.exclude().isNothing() ? why : why + " outside the excluded times");
     }

@@ -10,10 +10,14 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.JobService.DroppedPeriod;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
@@ -21,6 +25,10 @@ import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.MovedRunRules;
+import io.scheduleddb.scheduler.policy.ScheduleEditRules;
+import io.scheduleddb.scheduler.policy.SchedulePeriods;
+import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +37,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the commands that replace a job's spec.
 record ReplaceCommandFactory(
-    JobAdmission admission, DueTimes dueTimes, JobStore.Reader reader, Duration retention) {
+    JobAdmission admission,
+    CommandChecks checks,
+    DueTimes dueTimes,
+    JobStore.Reader reader,
+    Duration retention) {
   /// How far the retries of a stale replacement advance, past any executions in that time.
   private static final Duration RETRY_REACH =
       DeliveryFence.CLOCKS_APART.multipliedBy(ReplicatedJobService.MAX_TRIES - 1);
@@ -44,7 +56,8 @@ record ReplaceCommandFactory(
     JobSpec spec = spec(draft, stored, from);
     if (new EndedDeclarations(dueTimes, reader, retention).hasEnded(draft, spec, stored, from)) {
       JobCommand.CreateJob job =
-          new JobCommand.CreateJob(spec, asBefore(spec, from), draft.fingerprint(), null, trace);
+          new JobCommand.CreateJob(
+              storable(spec, stored), asBefore(spec, from), draft.fingerprint(), null, trace);
       return new JobCommand.ReplaceJob(job, from, List.of(), List.of(), List.of())
           .withDeclaration(DeclarationState.MARKER);
     }
@@ -57,7 +70,22 @@ record ReplaceCommandFactory(
 
   private JobSpec spec(JobDraft draft, @Nullable Job stored, Instant from) {
     JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, stored, from), stored);
-    return stored == null ? spec : ImplicitAnchors.keep(draft, spec, stored.spec(), from);
+    return stored == null
+        ? spec
+        : editRules().edited(stored, ImplicitAnchors.keep(draft, spec, stored.spec(), from), from);
+  }
+
+  ScheduleEditRules editRules() {
+    return new ScheduleEditRules(dueTimes, reader, retention);
+  }
+
+  /// During a rolling upgrade, an edit can only decide on the job's first time.
+  private JobSpec storable(JobSpec spec, @Nullable Job stored) {
+    return spec.edit() == null
+            || (stored != null && stored.spec().edit() != null)
+            || checks.has(LogFeature.SCHEDULE_EDITS)
+        ? spec
+        : spec.withEdit(null);
   }
 
   private JobCommand.ReplaceJob command(
@@ -78,10 +106,7 @@ record ReplaceCommandFactory(
               + spec.id()
               + "\" has thousands of overdue executions; retry after they are recorded");
     }
-    Instant past =
-        stored == null || dueAsBefore
-            ? null
-            : new EarlyRunRules(dueTimes, reader).pastTime(stored, spec, from);
+    Instant past = stored == null || dueAsBefore ? null : pastTime(stored, spec, from);
     Instant first =
         dueAsBefore
             ? asBefore(spec, from)
@@ -94,13 +119,46 @@ record ReplaceCommandFactory(
         first = admission.firstDue(spec, first);
       }
     }
+    JobSpec edited =
+        storable(stored == null ? spec : withDropped(stored, spec, first, from), stored);
     return new JobCommand.ReplaceJob(
         new JobCommand.CreateJob(
-            spec, first, draft.fingerprint(), null, trace, IdOrigin.CALLER, draft.isPaused()),
+            edited, first, draft.fingerprint(), null, trace, IdOrigin.CALLER, draft.isPaused()),
         from,
         List.of(),
         overdue.due(),
         overdue.missed());
+  }
+
+  /// Returns the time up to `from` to which `previous_day` moves a run that is still owed, or null.
+  private @Nullable Instant pastTime(Job stored, JobSpec spec, Instant from) {
+    return spec.schedule().equals(stored.spec().schedule())
+        ? new EarlyRunRules(dueTimes, reader).pastTime(stored, spec, from)
+        : editRules().pastTime(stored, spec, from);
+  }
+
+  private JobSpec withDropped(Job stored, JobSpec spec, Instant first, Instant from) {
+    ScheduleEdit edit = spec.edit();
+    DroppedPeriod dropped = edit == null ? null : editRules().dropped(stored, spec, first, from);
+    return edit == null || dropped == null
+        ? spec
+        : spec.withEdit(new ScheduleEdit(edit.at(), edit.lastRun(), edit.begins(), dropped.due()));
+  }
+
+  /// Returns the precondition of a replacement. An edit of a daily or longer schedule depends on
+  /// whether the pending execution has started, so it applies only to the revision that was read.
+  Precondition precondition(JobCommand.ReplaceJob replace, Job stored, Precondition expected) {
+    Precondition pinned = expected.pinnedTo(stored);
+    boolean allowsAnyRevision =
+        pinned.equals(new Precondition.None().pinnedTo(stored))
+            || pinned.equals(new Precondition.Present().pinnedTo(stored));
+    SchedulePeriods periods = new SchedulePeriods(dueTimes, stored.spec());
+    return allowsAnyRevision
+            && stored.status() != JobStatus.PAUSED
+            && !replace.job().spec().schedule().equals(stored.spec().schedule())
+            && UnknownZones.known(() -> periods.cadence(replace.from())) != null
+        ? new Precondition.Revision(stored.revision()).pinnedTo(stored)
+        : pinned;
   }
 
   /// Returns whether a time of the new schedule was cancelled in advance, or would repeat a run.

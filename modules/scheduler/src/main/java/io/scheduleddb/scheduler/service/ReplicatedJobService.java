@@ -44,6 +44,7 @@ import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import io.scheduleddb.scheduler.policy.FollowingExecutions;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.RetrySummary;
+import io.scheduleddb.scheduler.policy.SchedulePeriods;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Duration;
@@ -107,7 +108,7 @@ public final class ReplicatedJobService implements JobService {
     this.clock = clock;
     this.admission = admission;
     this.replaceCommands =
-        new ReplaceCommandFactory(admission, dueTimes, reader, options.retention());
+        new ReplaceCommandFactory(admission, checks, dueTimes, reader, options.retention());
     this.monitor = monitor;
     this.refusals = new RecentRefusals(clock);
   }
@@ -425,7 +426,8 @@ public final class ReplicatedJobService implements JobService {
         replace.declaration() != DeclarationState.MARKER
             && (stored == null
                 || (stored.isDeclarationMarker() && !replace.job().spec().isDueAs(stored.spec())));
-    Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
+    Precondition pinned =
+        stored == null ? expected : replaceCommands.precondition(replace, stored, expected);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
       JobCommand.ReplaceJob holding = pauseSettler.withHeldTimes(replace, stored);
       if (holding == null) {
@@ -435,8 +437,18 @@ public final class ReplicatedJobService implements JobService {
       }
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
-    return submit(
-        draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, needsRoom);
+    try {
+      return submit(
+          draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, needsRoom);
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() != Problem.Kind.PRECONDITION_FAILED
+          || stored == null
+          || pinned.equals(expected.pinnedTo(stored))) {
+        throw refusal;
+      }
+      commandClient.catchUp(Consistency.LINEARIZABLE);
+      return new Reply.Stale();
+    }
   }
 
   private JobCommand.ReplaceJob replacement(JobDraft draft, @Nullable Job stored, Instant from) {
@@ -658,12 +670,21 @@ public final class ReplicatedJobService implements JobService {
         spec, new FollowingExecutions(reader, dueTimes).interval(spec, next, clock.instant()));
   }
 
-  private static Outlook outlook(JobSpec spec, List<Instant> next) {
+  @Override
+  public @Nullable DroppedPeriod droppedPeriod(Job before, JobSpec after, Instant next) {
+    return UnknownZones.known(
+        () -> replaceCommands.editRules().dropped(before, after, next, clock.instant()));
+  }
+
+  private Outlook outlook(JobSpec spec, List<Instant> next) {
     String normalized =
         spec.schedule() instanceof Schedule.Cron cron
             ? ScheduleCalculator.canonical(cron, spec.id())
             : null;
-    return new Outlook(normalized, ScheduleCalculator.dst(spec), next);
+    SchedulePeriods periods = new SchedulePeriods(dueTimes, spec);
+    String reason =
+        next.isEmpty() ? null : UnknownZones.known(() -> periods.leftOutAfter(clock.instant()));
+    return new Outlook(normalized, ScheduleCalculator.dst(spec), next, reason);
   }
 
   private List<Instant> upcoming(Job job, int count) {

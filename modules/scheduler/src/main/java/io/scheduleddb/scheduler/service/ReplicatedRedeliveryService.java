@@ -23,6 +23,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.EarlyRunRules;
+import io.scheduleddb.scheduler.policy.PeriodRuns;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
@@ -302,17 +303,19 @@ public record ReplicatedRedeliveryService(
                 .filter(due -> isUnknown(job, due))
                 .findFirst()
                 .orElse(unknown);
-    return Objects.requireNonNullElse(dueTimes.next(job.spec(), last), oldest);
+    return Objects.requireNonNullElse(dueTimes.next(job.spec().withEdit(null), last), oldest);
   }
 
-  /// Omits the times whose runs an earlier calendar had placed on other days.
+  /// Omits the times whose runs an earlier calendar had placed on other days, or an earlier
+  /// schedule at other times.
   private Span withoutMovedRuns(Span span) {
     EarlyRunRules rules = new EarlyRunRules(dueTimes, commandClient.reader());
-    return new Span(
-        span.job,
-        span.times.stream().filter(due -> !rules.hasRunOnAnotherDay(span.job, due)).toList(),
-        span.next,
-        span.completed);
+    Job unedited = span.job.withSpec(span.job.spec().withEdit(null));
+    List<Instant> unmoved =
+        span.times.stream().filter(due -> !rules.hasRunOnAnotherDay(unedited, due)).toList();
+    PeriodRuns runs = new PeriodRuns(dueTimes, commandClient.reader(), span.job);
+    List<Instant> rest = unmoved.stream().filter(runs.doneAtAnotherTime().negate()).toList();
+    return new Span(span.job, rest, span.next, span.completed + unmoved.size() - rest.size());
   }
 
   /// Returns how many times each scheduled time counts toward the limits of a request and a
@@ -325,7 +328,7 @@ public record ReplicatedRedeliveryService(
 
   private Span span(Job job, Instant from, Instant to, int limit) {
     List<Instant> all = new ArrayList<>();
-    DueSource.Search search = dueTimes.search(job.spec());
+    DueSource.Search search = dueTimes.search(job.spec().withEdit(null));
     Instant next = search.next(from.minusMillis(1));
     while (next != null && next.isBefore(to) && all.size() < limit) {
       all.add(next);

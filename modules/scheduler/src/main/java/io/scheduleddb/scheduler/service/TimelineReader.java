@@ -150,6 +150,7 @@ final class TimelineReader {
   private static boolean isCommon(JobSpec spec) {
     return spec.exclude().equals(JobExclusions.NOTHING)
         && spec.bounds().equals(Bounds.NONE)
+        && (spec.edit() == null || spec.edit().begins() == null)
         && !(spec.schedule() instanceof Schedule.Cron cron && cron.expression().contains("~"));
   }
 

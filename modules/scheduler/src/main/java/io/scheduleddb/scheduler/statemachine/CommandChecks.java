@@ -77,6 +77,11 @@ public final class CommandChecks {
     }
   }
 
+  /// Returns whether every command that is submitted from now on will be applied with `feature`.
+  public boolean has(LogFeature feature) {
+    return log.has(feature);
+  }
+
   private ReadContext context() {
     return context(List.of());
   }

@@ -19,6 +19,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.ScheduleEdit;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
@@ -246,6 +247,10 @@ final class ReplacementTransitions {
     context.writer().replace(job, after, replace.job().fingerprint());
     QueueTicketTransitions.move(job, after, context);
     ParkedExecutions.unpark(after, context);
+    ScheduleEdit edit = after.spec().edit();
+    if (edit != null && edit.dropped() != null && !edit.equals(job.spec().edit())) {
+      context.events().drop(job.number(), edit.dropped());
+    }
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
     } else if (job.status() == JobStatus.PAUSED && HeldTimes.areKept(job, context)) {

@@ -68,6 +68,7 @@ public final class GateDetector implements Predicate<String> {
           "UncertainCancellationTest#itIsRefusedDuringARollingUpgrade",
           "ExpiredPrefetchTest#itUsesAnAttemptDuringARollingUpgrade",
           "ExpiredPrefetchTest#theNewExclusionsWaitForARollingUpgrade",
+          "ScheduleEditModelTest#anEditOnlyMovesTheNextTimeDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -64,6 +64,19 @@ class ApplyWarningsTest {
     assertSkips("", "30 * * * *", "0 * * * *");
   }
 
+  @Test
+  void aMoveAfterTheRunShowsTheNextTimeAndWhyWithoutAWarning() {
+    cli.apply("", job("bill", "cron_expression: 1 12 12 * *"));
+    cli.advance(Duration.ofMinutes(2));
+    for (String options : List.of("--dry-run", "")) {
+      String output = cli.apply(options, job("bill", "cron_expression: 0 6 15 * *"));
+      assertTrue(
+          output.contains("runs next at 2030-04-15T06:00:00.000+00:00: the job already has a run"),
+          output);
+      assertFalse(output.contains("Warning"), output);
+    }
+  }
+
   private void assertSkips(String period, String from, String to) {
     cli.apply("", job("bill", "cron_expression: '" + from + "'"));
     for (String options : List.of("--dry-run", "")) {

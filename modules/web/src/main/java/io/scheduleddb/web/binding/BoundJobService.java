@@ -280,6 +280,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public @Nullable DroppedPeriod droppedPeriod(Job before, JobSpec after, Instant next) {
+    return jobs.all().droppedPeriod(before, after, next);
+  }
+
+  @Override
   public String retrySummary(JobSpec spec, List<Instant> next) {
     return jobs.all().retrySummary(spec, next);
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes a job's API representation: the applicable fields, with defaults filled in.
 public final class JobWriter {
-  private static final Outlook NO_OUTLOOK = new Outlook(null, null, List.of());
+  private static final Outlook NO_OUTLOOK = new Outlook(null, null, List.of(), null);
 
   private JobWriter() {}
 
@@ -201,7 +201,7 @@ public final class JobWriter {
       out.name("dst_overlap").text(Scalars.word(dst.overlap()));
     }
     if (spec.schedule().recurring() && !outlook.next().isEmpty()) {
-      LocalTimeWriter.of(spec.schedule()).write(outlook.next(), out);
+      LocalTimeWriter.of(spec.schedule()).write(outlook.next(), outlook.reason(), out);
     }
   }
 }

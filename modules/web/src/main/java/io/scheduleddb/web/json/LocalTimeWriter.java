@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Writes scheduled times together with their local time in the schedule's zone.
 public record LocalTimeWriter(ZoneId zone) {
@@ -35,15 +36,28 @@ public record LocalTimeWriter(ZoneId zone) {
 
   /// Writes the `next` member of an object.
   public void write(List<Instant> instants, JsonBuffer out) {
+    write(instants, null, out);
+  }
+
+  /// Writes the `next` member of an object, with the reason for its first time.
+  public void write(List<Instant> instants, @Nullable String reason, JsonBuffer out) {
     out.name("next").open('[');
-    instants.forEach(due -> write(due, out));
+    for (int i = 0; i < instants.size(); i++) {
+      write(instants.get(i), i == 0 ? reason : null, out);
+    }
     out.close(']');
   }
 
   /// Writes one scheduled time as an object.
   public void write(Instant due, JsonBuffer out) {
+    write(due, null, out);
+  }
+
+  private void write(Instant due, @Nullable String reason, JsonBuffer out) {
     out.open('{').name("scheduled_at").instant(due);
-    out.name("local_time").text(text(due)).close('}');
+    out.name("local_time").text(text(due));
+    out.maybeText("reason", reason);
+    out.close('}');
   }
 
   public String text(Instant instant) {

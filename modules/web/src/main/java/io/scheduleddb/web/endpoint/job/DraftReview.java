@@ -182,8 +182,7 @@ public final class DraftReview {
   void previewedReplacement(Job stored, JobService.Preview preview) {
     JobChange change = new JobChange(stored, preview.spec(), false);
     review(change, !preview.outlook().next().isEmpty());
-    SkippedPeriod.of(change, () -> preview.outlook().next(), exchange.parts()).forEach(this::warn);
-    preview.outlook().next().stream().findFirst().ifPresent(next -> warnIfPast(change, next));
+    preview.outlook().next().stream().findFirst().ifPresent(next -> reviewNext(change, next));
     if (change.expectsRun() && !(stored.status().isFinal() && change.reschedules())) {
       warnOfStatus(stored);
     }
@@ -210,7 +209,25 @@ public final class DraftReview {
     warnOfLostSettings(change);
   }
 
-  private void warnIfPast(JobChange change, @Nullable Instant next) {
+  private void warnOfDroppedPeriod(JobChange change, Instant next) {
+    JobService.DroppedPeriod dropped;
+    try {
+      dropped = scheduling.droppedPeriod(change.before(), change.after(), next);
+    } catch (ProblemException e) {
+      return; // A warning must not fail the request.
+    }
+    if (dropped != null) {
+      warn(
+          "job %s loses the run of the current %s, because the new schedule replaces %s with %s; trigger the job if you need that run"
+              .formatted(
+                  change.after().id().name(), dropped.cadence().text(), dropped.due(), next));
+    }
+  }
+
+  private void reviewNext(JobChange change, @Nullable Instant next) {
+    if (next != null) {
+      warnOfDroppedPeriod(change, next);
+    }
     if (change.movesIntoPast(next, exchange.parts().clock().instant())) {
       PastMoves.warnings(List.of(change.after().id())).forEach(this::warn);
     }
@@ -255,12 +272,7 @@ public final class DraftReview {
             : new JobChange(before, jobs.withWholeJob(stored).job().spec(), isPatch);
     if (change != null) {
       review(change, !job.status().isFinal());
-      SkippedPeriod.of(
-              change,
-              () -> jobs.outlook(job, SkippedPeriod.COMPARED_TIMES).next(),
-              exchange.parts())
-          .forEach(this::warn);
-      warnIfPast(change, job.nextDue());
+      reviewNext(change, job.nextDue());
     }
     // A repeated request finds the job as its first try has left it, which may have run since.
     if (stored.match() != Reply.Match.IDEMPOTENCY_KEY && (change == null || change.expectsRun())) {

@@ -138,7 +138,7 @@ public final class JobReplaceEndpoints {
     review.replaced(stored, exchange.unmaskedJobs());
     Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
     return review
-        .warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)))
+        .warned(JobWriteEndpoints.patched(scheduling, exchange.shown(job)))
         .warning(JobPatch.warnings(patch));
   }
 

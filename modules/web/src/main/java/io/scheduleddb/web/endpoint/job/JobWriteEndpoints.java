@@ -207,15 +207,26 @@ public final class JobWriteEndpoints {
       Job job,
       @Nullable String childKey,
       ExecutionProgress.@Nullable Suspended sleep) {
+    return job(scheduling, job, scheduling.outlook(job, 0), childKey, sleep);
+  }
+
+  /// Builds the response to a patch. It has `next` only if the first time needs a reason.
+  static ApiResponse patched(JobService scheduling, Job job) {
+    Outlook outlook = job.spec().edit() == null ? null : outlook(scheduling, job);
+    return outlook == null || outlook.reason() == null
+        ? job(scheduling, job)
+        : job(scheduling, job, outlook, null, null);
+  }
+
+  private static ApiResponse job(
+      JobService scheduling,
+      Job job,
+      Outlook outlook,
+      @Nullable String childKey,
+      ExecutionProgress.@Nullable Suspended sleep) {
     JsonBuffer out = new JsonBuffer();
     JobWriter.write(
-        job,
-        scheduling.outlook(job, 0),
-        scheduling.health(job),
-        scheduling.pendingRetry(job),
-        childKey,
-        sleep,
-        out);
+        job, outlook, scheduling.health(job), scheduling.pendingRetry(job), childKey, sleep, out);
     return ApiResponse.ok(out).with(etag(job));
   }
 
