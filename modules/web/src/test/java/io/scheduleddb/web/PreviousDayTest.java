@@ -203,7 +203,8 @@ final class PreviousDayTest {
   void aRunUnderAnEarlierScheduleDoesNotPassForAnEarlyOne() {
     create("", "'cron_expression':'0 9 3 * *'");
     advanceTo("01-03T12");
-    server.admin.expect(200, "PATCH", "/jobs/a", "{'cron_expression':'0 9 20 * *'}");
+    server.admin.expect(
+        200, "PATCH", "/jobs/a", "{'cron_expression':'0 9 20 * *','start_date':'2026-01-01'}");
     exclude(",'01-20'", false);
     assertEquals("01-03T09 01-19T09", runs());
   }
