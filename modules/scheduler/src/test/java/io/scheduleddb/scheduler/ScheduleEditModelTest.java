@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Edits a job at random times, and compares its runs with a model that numbers the periods and
-/// remembers the last one that has run. Set `-DeditSeeds=1000` for a longer run.
+/// remembers the last one that has run. The properties `firstSeed` and `seeds` select the seeds.
 class ScheduleEditModelTest {
   private static final JobId ID = new JobId("a");
   private static final List<String> ZONES =
@@ -248,7 +248,8 @@ class ScheduleEditModelTest {
 
   @Test
   void eachPeriodRunsOnceOrIsReportedAsDropped() throws IOException {
-    for (int seed = 1; seed <= Integer.getInteger("editSeeds", 25); seed++) {
+    int first = Integer.getInteger("firstSeed", 1);
+    for (int seed = first; seed < first + Integer.getInteger("seeds", 25); seed++) {
       try (Simulation simulation =
           new Simulation(Files.createDirectory(directory.resolve("seed-" + seed)), seed)) {
         // Consecutive seeds give similar first values.
