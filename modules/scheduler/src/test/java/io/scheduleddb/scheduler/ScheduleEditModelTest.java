@@ -179,7 +179,12 @@ class ScheduleEditModelTest {
       }
       LocalDate today = LocalDate.ofInstant(simulation.now(), ZoneId.of(plan.zone));
       put();
-      boolean isDropped = lastRun < owed && pending > owed && !plan.unit.start(owed).isAfter(today);
+      // As for any dropped time, nothing is reported if the next run is at most an hour later.
+      boolean isDropped =
+          lastRun < owed
+              && pending > owed
+              && !plan.unit.start(owed).isAfter(today)
+              && plan.due(pending).isAfter(before.due(owed).plus(Duration.ofHours(1)));
       ScheduleEdit edit = simulation.job("a").spec().edit();
       assertEquals(isDropped ? before.due(owed) : null, edit.dropped(), trace::toString);
     }
