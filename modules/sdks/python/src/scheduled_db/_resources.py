@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, TypeVar, cast
+from typing import Any, Literal, TypeVar, cast
 
 from . import _hooks, _open_writes
 from ._client import Client
@@ -113,12 +113,15 @@ class Jobs(Resource):
         return self._send("POST", self._route(job_id, "cancel"), present(reason=reason))
 
     def pause(self, job_id: str, reason: str | None = None) -> Json:
-        """Start no executions until the job is resumed."""
+        """Start no executions or retries until the job is resumed."""
         return self._send("POST", self._route(job_id, "pause"), present(reason=reason))
 
-    def resume(self, job_id: str) -> Json:
-        """End a pause."""
-        return self._send("POST", self._route(job_id, "resume"), {})
+    def resume(self, job_id: str, *, misfire_policy: Literal["fire_all", "fire_last", "skip"] | None = None) -> Json:
+        """End a pause, or restart a cancelled recurring job.
+
+        `misfire_policy` decides which scheduled times of the pause still run. The default is the job's policy.
+        """
+        return self._send("POST", self._route(job_id, "resume"), present(misfire_policy=misfire_policy))
 
     def acknowledge(self, job_id: str) -> Json:
         """End the failure of a recurring or manual job that someone has handled by hand, and resolve its alert."""

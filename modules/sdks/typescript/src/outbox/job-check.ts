@@ -16,7 +16,7 @@ const SCHEDULES = ['timestamp', 'delay', 'cron_expression', 'interval', 'fixed_d
 const ABSENT = /^(manual="?false"?|timeout="PT0S"|webhook_headers=\{\}|exclude_calendars=\[\])$/i;
 /** A replacement ignores these, so that it can be a changed copy of a job. */
 const READ_ONLY =
-  /^(namespace|cron_normalized|next|jitter_offset|status|next_due|last_outcome|consecutive_failures|health|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|dropped_times|attempts_made|child_key|attempts_limit|created_at|updated_at|revision|paused|paused_until|resume_policy|reason|duplicate)$/;
+  /^(namespace|cron_normalized|next|jitter_offset|status|next_due|last_outcome|consecutive_failures|health|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|catch_up_times|dropped_times|attempts_made|child_key|attempts_limit|created_at|updated_at|revision|paused|paused_until|resume_policy|reason|duplicate)$/;
 const LOCAL_TIME = /^\s*\d{4}-\d\d-\d\d([T ][\d:.]+)?\s*$/;
 
 export function checkJob({ payload, ...options }: JobRequest, replaces: boolean): void {

@@ -134,6 +134,7 @@ export class Jobs extends Resource {
     return this.act(path`/jobs/${id}/cancel`, body, options);
   }
 
+  /** Holds everything that isn't running, including retries. */
   async pause(id: string, body?: Api.PauseRequest, options?: RevisionOptions): Promise<Api.Job> {
     return this.act(path`/jobs/${id}/pause`, body, options);
   }
@@ -147,7 +148,7 @@ export class Jobs extends Resource {
     return this.act(path`/jobs/${id}/acknowledge`, undefined, options);
   }
 
-  /** Starts an extra execution now. */
+  /** Runs a job now, or after its open executions. A one-time job starts its pending execution, if it has one. */
   async trigger(id: string, body?: Api.TriggerRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(path`/jobs/${id}/trigger`, body, once(options, this.transport.timeoutMs));
   }

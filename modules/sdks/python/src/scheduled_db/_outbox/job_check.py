@@ -20,7 +20,8 @@ _OTHER_CALL_FIELDS = ("webhook_url", "signing_secret", "oidc_audience", "timeout
 # A replacement ignores these, so that it can be a changed copy of a job.
 _READ_ONLY = (
     "namespace|cron_normalized|next|jitter_offset|status|next_due|last_outcome|consecutive_failures|health"
-    "|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|dropped_times|attempts_made|child_key"
+    "|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|attempts_made|child_key"
+    "|catch_up_times|dropped_times"
     "|attempts_limit|created_at|updated_at|revision|paused|paused_until|resume_policy|reason|duplicate"
 )
 

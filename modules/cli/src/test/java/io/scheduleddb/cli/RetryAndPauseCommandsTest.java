@@ -1,7 +1,6 @@
 package io.scheduleddb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -50,16 +49,6 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
-  void triggeringARetryingOneTimeJobPointsToRetry() {
-    responses.put("POST /jobs/a/trigger", "{}");
-    assertEquals(0, run("jobs", "trigger", "a"), this::err);
-    assertFalse(err().contains("jobs retry"), this::err);
-    responses.put("POST /jobs/a/trigger", "{\"retry_pending\":true}");
-    assertEquals(0, run("jobs", "trigger", "a"), this::err);
-    assertTrue(err().contains("scheduled-db jobs retry a"), this::err);
-  }
-
-  @Test
   void aCancellationReportsTheAttemptsInFlight() {
     responses.put("POST /jobs/a/cancel", "{\"status\":\"cancelled\"}");
     responses.put("POST /jobs/b/cancel", "{\"status\":\"in_flight\"}");
@@ -91,7 +80,33 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
-  void aPauseHoldsRetries() {
+  void aResumeSaysBeforehandWhatWillRun() {
+    responses.put(
+        "POST /jobs/bulk?dry_run=true", "{\"done\":1,\"catch_up_times\":1,\"dropped_times\":2}");
+    responses.put("POST /jobs/a/resume", "{\"catch_up_times\":3}");
+    assertEquals(0, run("jobs", "resume", "a", "--dry-run"), this::err);
+    assertEquals("1 job would be resumed\n", out());
+    assertEquals(
+        "the resume would run 1 scheduled time\nthe pause would drop 2 scheduled times\n", err());
+    assertEquals(0, run("jobs", "resume", "a"), this::err);
+    assertEquals("job/a: the resume runs 3 scheduled times\n", err());
+  }
+
+  @Test
+  void aPauseOrResumeSendsItsMisfirePolicyByIdAndByFilter() {
+    responses.put("POST /jobs/a/pause", "{}");
+    responses.put("POST /jobs/a/resume", "{}");
+    responses.put("POST /jobs/bulk?queue=q", "{\"done\":2}");
+    for (String action : List.of("pause", "resume")) {
+      for (String selection : List.of("a", "--queue=q")) {
+        assertEquals(0, run("jobs", action, selection, "--misfire-policy=skip"), this::err);
+        assertTrue(requests.getLast().contains("\"misfire_policy\":\"skip\""), requests::toString);
+      }
+    }
+  }
+
+  @Test
+  void aPauseAsksOlderNodesToHoldRetries() {
     responses.put("POST /jobs/a/pause", "{}");
     assertEquals(0, run("jobs", "pause", "a"), this::err);
     assertEquals(List.of("POST /jobs/a/pause {\"hold_retries\":true}"), requests);

@@ -4,7 +4,7 @@ import { exchange, post } from '../lib/api.js';
 import { count, inLocalTime, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
-import { describeDropped, IN_FLIGHT, pause } from './job-controls.js';
+import { describeTimes, IN_FLIGHT } from './job-controls.js';
 
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
@@ -30,6 +30,7 @@ function firstWarnings(all) {
  * @property {number} sleeping the part of `done` that concerns sleeping jobs
  * @property {number} completedSince the part of `skipped` whose one-time jobs need no redelivery
  * @property {number} paused the part of `done` that waits until its job is resumed
+ * @property {number} catchUp the scheduled times that a resume runs
  * @property {number} dropped the scheduled times that a pause or resume drops
  * @property {number} inFlight the part of `done` whose cancellation came too late for an attempt
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
@@ -43,8 +44,8 @@ function firstWarnings(all) {
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
   const totals = {
-    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, dropped: 0, inFlight: 0,
-    refusals: [], affected: [], warnings: [],
+    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, catchUp: 0, dropped: 0,
+    inFlight: 0, refusals: [], affected: [], warnings: [],
   };
   /** @type {string[]} those of at most MAX_COUNTED items */
   const allWarnings = [];
@@ -67,8 +68,7 @@ export async function send(targets, body, dryRun) {
       let page;
       try {
         const url = `${path}${query({ ...filter, dry_run: dryRun, cursor })}`;
-        const content = body && { ...body, ids };
-        page = await (body?.action === 'pause' ? pause(url, content, transport) : transport(url, content));
+        page = await transport(url, body && { ...body, ids });
       } catch (error) {
         if (dryRun || totals.done === 0 || !(error instanceof Error)) {
           throw error;
@@ -80,6 +80,7 @@ export async function send(targets, body, dryRun) {
       totals.sleeping += page.sleeping ?? 0;
       totals.completedSince += page.completed_since ?? 0;
       totals.paused += page.paused ?? 0;
+      totals.catchUp += page.catch_up_times ?? 0;
       totals.dropped += page.dropped_times ?? 0;
       totals.inFlight += page.in_flight ?? 0;
       totals.skipped += page.refused ?? page.left;
@@ -99,11 +100,11 @@ export const warningsOf = ({ warnings }) =>
   warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`);
 
 /** @type {(totals: Totals, summary: string) => void} */
-export function report({ skipped, dropped, inFlight, refusals: [first], warnings, error }, summary) {
+export function report({ skipped, catchUp, dropped, inFlight, refusals: [first], warnings, error }, summary) {
   const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
   toast([
     summary,
-    describeDropped(dropped),
+    describeTimes(catchUp, dropped),
     inFlight > 0 && `${count(inFlight)} ${inFlight === 1 ? 'has' : 'have'} ${IN_FLIGHT}.`,
     skipped > 0 && `${count(skipped)} skipped${reason}.`,
     ...warnings.map(text => `Warning: ${inLocalTime(text)}.`),

@@ -1,22 +1,27 @@
-// The requests behind "Pause" and "Retry now", and the texts for the results of controls.
+// The request behind "Retry now", and the texts for the results of controls.
 import { post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 
-/** The server stops counting `dropped_times` here. */
+/** The server stops counting `catch_up_times` and `dropped_times` here. */
 const MAX_COUNTED_TIMES = 1_000;
 
 export const IN_FLIGHT = 'an attempt in flight, which may still complete';
 
-/** @type {(dropped?: number) => string} is empty if a pause drops nothing */
-export const describeDropped = (dropped = 0) => dropped === 0 ? ''
-  : `The pause drops ${dropped >= MAX_COUNTED_TIMES ? 'at least ' : ''}${plural(dropped, 'scheduled time')}.`;
+/** @type {(total: number) => string} */
+const times = total => `${total >= MAX_COUNTED_TIMES ? 'at least ' : ''}${plural(total, 'scheduled time')}`;
 
-/**
- * Pauses jobs and holds their retries.
- * @type {(url: string, body?: object, submit?: typeof post) => Promise<any>}
- */
-export const pause = (url, body, submit = post) => submit(url, { ...body, hold_retries: true });
+/** @type {(catchUp?: number, dropped?: number) => string} is empty if a pause has no scheduled times */
+export const describeTimes = (catchUp = 0, dropped = 0) => [
+  catchUp > 0 && `The resume runs ${times(catchUp)}.`,
+  dropped > 0 && `The pause drops ${times(dropped)}.`,
+].filter(Boolean).join(' ');
+
+/** The dialog input that overrides the misfire policy of the jobs. */
+export const SKIP_INPUT = { label: 'Skip all scheduled times of the pause', type: 'checkbox' };
+
+/** @type {(skip?: string) => {misfire_policy?: 'skip'}} the request fields for a value of SKIP_INPUT */
+export const pausePolicy = skip => skip ? { misfire_policy: 'skip' } : {};
 
 /**
  * Starts a job's pending retries. The job may be sleeping by now, and its own route would end that sleep.

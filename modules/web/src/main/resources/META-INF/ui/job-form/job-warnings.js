@@ -26,6 +26,11 @@ export function SideEffects({ original: { job: state, settings, schema }, draft,
   const isWaiting = status === 'paused' ? !retrying : isAhead;
   const mayMove = status === 'pending' && !keepsDueExecution;
   const isRescheduled = job && settings.has('timestamp') && job.get('timestamp') !== settings.get('timestamp');
+  const movesRetry = retrying && (job?.get('overlap_policy') ?? '"skip"') === '"skip"';
+  const started = movesRetry
+    ? 'This job is waiting for a retry. The new time moves that retry. If you also change its payload, handler or URL,'
+      + ' it runs with a new ID.'
+    : 'This job has already started or finished. Changing its schedule adds an execution with a new ID.';
   return html`
     ${removed.length > 0 && html`
       <div class="notice warn">These settings no longer apply and will be removed: ${removed.join(', ')}.</div>`}
@@ -33,7 +38,7 @@ export function SideEffects({ original: { job: state, settings, schema }, draft,
       <div class="notice warn">
         ${mayMove
           ? 'This job is already due. A future time moves its execution, unless that was triggered or has started.'
-          : 'This job has already started or finished. Changing its schedule adds an execution with a new ID.'}
+          : started}
       </div>`}`;
 }
 

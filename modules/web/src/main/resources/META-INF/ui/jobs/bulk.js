@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
 import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
-import { describeDropped } from '../components/job-controls.js';
+import { describeTimes, pausePolicy, SKIP_INPUT } from '../components/job-controls.js';
 import { count, plural } from '../lib/format.js';
 import { pathOf } from '../lib/namespace.js';
 
@@ -95,11 +95,12 @@ async function previewReassignment(targets) {
  */
 export async function changeJobs(action, targets, onChange) {
   const { label, verb = label, past, warning } = JOB_ACTIONS[action];
-  /** @param {string} by */
-  const body = by => action === 'move' ? { action, by: by.trim() } : { action };
+  /** @param {string} input the value of the dialog's only input */
+  const body = input => action === 'move' ? { action, by: input.trim() } : { action, ...pausePolicy(input) };
   // Whether a job can be moved doesn't depend on the offset.
-  const { destination, preview } =
-    action === 'reassign' ? await previewReassignment(targets) : { preview: await send(targets, body('1h'), true) };
+  const { destination, preview } = action === 'reassign'
+    ? await previewReassignment(targets)
+    : { preview: await send(targets, body(action === 'move' ? '1h' : ''), true) };
   if (!preview) {
     return;
   }
@@ -107,12 +108,15 @@ export async function changeJobs(action, targets, onChange) {
     report(preview, `No jobs can be ${past}.`);
     return;
   }
+  const times = describeTimes(preview.catchUp, preview.dropped);
+  const maySkip = action === 'pause' || preview.catchUp > 0;
   await confirmAction({
     title: `${verb} ${amount(preview, 'job')}?`,
     text: html`
       ${destination && html`<p>${describeDestination(destination)}</p>`}
       <${Affected} pages=${preview.affected} />
-      ${preview.dropped > 0 && html`<p>${describeDropped(preview.dropped)}</p>`}
+      ${action === 'pause' && html`<p>At the resume, each job's misfire policy decides which times still run.</p>`}
+      ${times && html`<p>${times}</p>`}
       ${warningsOf(preview)}
       ${warning && preview.sleeping > 0 && html`
         <p class="notice warn">
@@ -132,11 +136,11 @@ export async function changeJobs(action, targets, onChange) {
         </ul>`}`,
     inputs: action === 'move'
       ? [{ label: 'Move by (such as 1h, or -30m for earlier)', value: '1h', required: true }]
-      : [],
+      : maySkip ? [SKIP_INPUT] : [],
     action: `${verb} ${amount(preview, 'job')}`,
     risky: Boolean(warning) || preview.warnings.length > 0,
-    run: async by => {
-      const totals = await send(targets, { ...body(by), ...destination }, false);
+    run: async input => {
+      const totals = await send(targets, { ...body(input), ...destination }, false);
       report(totals, `${count(totals.done)} ${past}.`);
       onChange();
     },

@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { send as sendBulk, warningsOf } from '../components/bulk-requests.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
-import { describeDropped, IN_FLIGHT, pause, retryNow } from '../components/job-controls.js';
+import { describeTimes, IN_FLIGHT, pausePolicy, retryNow, SKIP_INPUT } from '../components/job-controls.js';
 import { loadSteps } from '../executions/execution-api.js';
 import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
@@ -63,10 +63,14 @@ async function triggerRisk(job, failure) {
     scanList('/executions', 'executions', { job: job.id, status: 'open' }, { size: 1 }),
     get(jobPath(job.id)),
   ]);
-  // A trigger takes over the execution of a one-time job that hasn't started.
-  if (open && !(job.type === 'one_time' && status === 'pending')) {
+  const waits = !['allow', 'replace'].includes(job.overlap_policy ?? '');
+  // A trigger takes over the pending execution of a one-time job.
+  const takesOver = job.type === 'one_time'
+    && (status === 'pending' || (waits && ['scheduled', 'waiting', 'retrying'].includes(open?.state)));
+  if (open && !takesOver) {
     return {
-      warning: `An execution of this job is already ${open.state}. This adds a second one, with another ID.`,
+      warning: `An execution of this job is already ${open.state}. This adds a second one, with another ID.`
+        + (waits ? ' It waits for its turn.' : ''),
       action: 'Run a second copy',
     };
   }
@@ -104,7 +108,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   /** @type {(sent: Promise<Api.Job|void>, result: string) => Promise<void>} */
   const report = async (sent, result) => {
     const changed = await sent.finally(onChange);
-    toast(`${name}: ${result}. ${describeDropped(changed?.dropped_times)}`.trim());
+    toast(`${name}: ${result}. ${describeTimes(changed?.catch_up_times, changed?.dropped_times)}`.trim());
   };
   /** @type {(action: string, result: string, body?: string) => Promise<void>} */
   const send = (action, result, body) => report(post(`${path}/${action}`, body), result);
@@ -144,11 +148,13 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   });
   const resume = async () => {
     const preview = await sendBulk([{ path: '/jobs/bulk', ids: [job.id] }], { action: 'resume' }, true);
-    const run = () => send('resume', 'resumed');
-    return preview.dropped === 0 ? run() : confirmAction({
+    const times = describeTimes(preview.catchUp, preview.dropped);
+    const run = (skip = '') => send('resume', 'resumed', JSON.stringify(pausePolicy(skip)));
+    return !times ? run() : confirmAction({
       title: `Resume ${name}?`,
-      text: html`<p>${describeDropped(preview.dropped)}</p>${warningsOf(preview)}`,
-      action: 'Resume job',
+      text: html`<p>${times}</p>${warningsOf(preview)}`,
+      inputs: preview.catchUp > 0 ? [SKIP_INPUT] : [],
+      action: skip => skip ? 'Skip and resume' : 'Resume job',
       risky: true,
       run,
     });
@@ -164,7 +170,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
       location.hash = '#/jobs';
     },
   });
-  // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps its ID.
+  // Triggering a retrying schedule or a failed job would add a second execution. A retry or redelivery keeps its ID.
   const repair = job.type === 'one_time' && !active && failure && html`
     <${ActionButton} class="first" run=${() => confirmRedelivery(failure, can, onChange)}>Redeliver<//>`;
   const run = job.retrying
@@ -173,7 +179,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const canRestart = job.status === 'cancelled' && job.type !== 'one_time';
   const toggle = job.status === 'paused' || canRestart
     ? button('Resume', resume)
-    : button('Pause', () => report(pause(`${path}/pause`), 'paused'));
+    : button('Pause', () => send('pause', 'paused'));
   return html`
     ${can.trigger && job.status !== 'cancelled' && html`
       ${repair || ((job.retrying || !isChild) && run)}

@@ -113,7 +113,7 @@ function Redeliver({ selected, filter, onChange }) {
 }
 
 /**
- * "Run now" would add a second execution to a retrying or failed job, so those get "Retry now" or "Redeliver" instead.
+ * "Run now" would add a second execution to a retrying schedule or a failed job. They get "Retry now" or "Redeliver".
  * @type {(jobs: readonly Api.Job[], action: string) => Target[]}
  */
 const selectedTargets = (jobs, action) =>

@@ -28,22 +28,24 @@ final class HeldRetryEndpointsTest {
     worker.close();
   }
 
-  /// Returns the warning, or an empty string.
-  private String pause(boolean bulk, boolean holds) {
-    String body = "{'hold_retries':" + holds + (bulk ? ",'action':'pause','ids':['a']}" : "}");
-    return http.client()
-        .expect(200, "POST", bulk ? "/jobs/bulk" : "/jobs/a/pause", body)
-        .headers()
-        .firstValue("Warning")
-        .orElse("");
+  private void pause(boolean bulk, String fields) {
+    worker.post(
+        bulk ? "/jobs/bulk" : "/jobs/a/pause",
+        "{" + fields + (bulk ? ",'action':'pause','ids':['a']}" : "}"));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aPauseWarnsUntilTheRetryIsHeld(boolean bulk) {
-    assertTrue(pause(bulk, false).contains("a retry is pending"));
-    assertEquals("", pause(bulk, true));
-    assertEquals("", pause(bulk, false));
+  void aPauseLetsRetriesContinueOnRequest(boolean bulk) {
+    pause(bulk, "'hold_retries':false");
+    http.advance(700);
+    assertEquals(2, worker.take().getInt("attempt"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPauseHoldsRetriesByDefault(boolean bulk) {
+    pause(bulk, "'reason':'maintenance'");
     http.advance(700);
     assertTrue(http.isIdle());
     assertEquals("true 'job_paused'", at(http.get("/jobs/a"), "/retrying", "/waiting_for"));

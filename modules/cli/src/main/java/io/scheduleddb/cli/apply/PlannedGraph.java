@@ -78,8 +78,7 @@ final class PlannedGraph {
         shown.remove("overlap_policy");
       }
     } else if (JsonFields.text(preview, "overlap_policy").equals("skip")) {
-      String standard = JsonFields.text(job, "overlap_policy").isEmpty() ? "wait" : "skip";
-      shown.add("triggered_runs", job.getString("triggered_runs", standard));
+      shown.add("triggered_runs", job.getString("triggered_runs", "wait"));
     }
     return shown.build();
   }

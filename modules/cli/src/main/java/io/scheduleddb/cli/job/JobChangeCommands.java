@@ -24,10 +24,13 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class JobChangeCommands {
   private static final int MAX_BULK_IDS = 1_000;
 
-  /// The server stops counting `dropped_times` here.
+  /// The server stops counting `catch_up_times` and `dropped_times` here.
   private static final int MAX_COUNTED_TIMES = 1_000;
 
   private static final String IN_FLIGHT = "an attempt in flight, which may still complete";
+
+  private static final String MISFIRE_HELP =
+      "which times of the pause run: fire_last, fire_all or skip";
 
   private JobChangeCommands() {}
 
@@ -88,11 +91,16 @@ public final class JobChangeCommands {
                 Change.PAUSE,
                 "Pause jobs. They start no executions or retries until they are resumed.")
             .option("--until", "TIME", "resume automatically at this time, or after this duration")
+            .option("--misfire-policy", "POLICY", MISFIRE_HELP + " (default: the job's policy)")
             .examples(
                 "scheduled-db jobs pause nightly-report --until 2h --reason maintenance",
-                "scheduled-db jobs pause -l campaign=spring")
+                "scheduled-db jobs pause -l campaign=spring --misfire-policy skip")
             .runsAgainstServer(invocation -> run(Change.PAUSE, invocation)),
         command(Change.RESUME, "Resume paused jobs, or restart cancelled schedules.")
+            .option("--misfire-policy", "POLICY", MISFIRE_HELP + " (default: the pause's policy)")
+            .examples(
+                "scheduled-db jobs resume nightly-report --dry-run",
+                "scheduled-db jobs resume nightly-report --misfire-policy skip")
             .runsAgainstServer(invocation -> run(Change.RESUME, invocation)),
         command(Change.CANCEL, "Cancel jobs, keeping their history, or one execution.")
             .examples(
@@ -241,6 +249,7 @@ public final class JobChangeCommands {
     }
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
     add(body, "reason", invocation.option("--reason"));
+    add(body, "misfire_policy", invocation.option("--misfire-policy"));
     switch (change) {
       case DELETE -> invocation.server().send("DELETE", RequestUrl.of("jobs", id), null);
       case MOVE -> JobMove.by(String.valueOf(invocation.option("--by")), id, invocation);
@@ -249,9 +258,9 @@ public final class JobChangeCommands {
         String until = invocation.option("--until");
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
         RequestUrl url = RequestUrl.of("jobs", id, change.verb);
-        reportDropped(id, pause(url, body.build(), invocation), invocation);
+        reportTimes(id, pause(url, body.build(), invocation), invocation);
       }
-      case RESUME -> reportDropped(id, post(id, change, body, invocation), invocation);
+      case RESUME -> reportTimes(id, post(id, change, body, invocation), invocation);
       case TRIGGER -> trigger(id, invocation);
       case RETRY -> {
         RequestUrl url =
@@ -269,17 +278,27 @@ public final class JobChangeCommands {
     return done;
   }
 
-  private static void reportDropped(String id, JsonObject job, Invocation invocation) {
-    long dropped = JsonFields.number(job, "dropped_times");
-    if (dropped > 0) {
-      invocation.terminal().say("job/" + id + ": " + droppedText(dropped));
+  private static void reportTimes(String id, JsonObject job, Invocation invocation) {
+    long catchUp = JsonFields.number(job, "catch_up_times");
+    for (String text : describeTimes(catchUp, JsonFields.number(job, "dropped_times"), false)) {
+      invocation.terminal().say("job/" + id + ": " + text);
     }
   }
 
-  private static String droppedText(long count) {
-    return "the pause drops %s%s"
-        .formatted(
-            count >= MAX_COUNTED_TIMES ? "at least " : "", CountText.of(count, "scheduled time"));
+  /// Describes what becomes of the scheduled times of a pause.
+  private static List<String> describeTimes(long catchUp, long dropped, boolean dryRun) {
+    List<String> lines = new ArrayList<>();
+    if (catchUp > 0) {
+      lines.add((dryRun ? "the resume would run " : "the resume runs ") + times(catchUp));
+    }
+    if (dropped > 0) {
+      lines.add((dryRun ? "the pause would drop " : "the pause drops ") + times(dropped));
+    }
+    return lines;
+  }
+
+  private static String times(long count) {
+    return (count >= MAX_COUNTED_TIMES ? "at least " : "") + CountText.of(count, "scheduled time");
   }
 
   private static JsonObject trigger(String id, Invocation invocation) {
@@ -289,11 +308,7 @@ public final class JobChangeCommands {
     if (payload != null) {
       body.add("payload", JobFlags.payload(payload, invocation));
     }
-    JsonObject triggered = post(id, Change.TRIGGER, body, invocation);
-    if (JsonFields.isTrue(triggered, "retry_pending")) {
-      invocation.terminal().say("job/" + id + ": " + PendingRetryText.triggerWarning(id));
-    }
-    return triggered;
+    return post(id, Change.TRIGGER, body, invocation);
   }
 
   private static void oneInBulk(Change change, String id, Invocation invocation) {
@@ -325,6 +340,7 @@ public final class JobChangeCommands {
     long done = 0;
     long refused = 0;
     long recurring = 0;
+    long catchUp = 0;
     long dropped = 0;
     long inFlight = 0;
     int sentIds = 0;
@@ -351,6 +367,7 @@ public final class JobChangeCommands {
       done += JsonFields.number(result, "done");
       refused += JsonFields.number(result, "refused");
       recurring += JsonFields.number(result, "recurring");
+      catchUp += JsonFields.number(result, "catch_up_times");
       dropped += JsonFields.number(result, "dropped_times");
       inFlight += JsonFields.number(result, "in_flight");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
@@ -370,16 +387,14 @@ public final class JobChangeCommands {
               : "";
       invocation.terminal().say("including " + CountText.of(recurring, "recurring job") + effect);
     }
-    if (dropped > 0) {
-      invocation.terminal().say(droppedText(dropped));
-    }
+    describeTimes(catchUp, dropped, dryRun).forEach(invocation.terminal()::say);
     if (refused > 0) {
       invocation.terminal().say(CountText.of(refused, "job") + tense + "refused");
     }
     return refused > 0 ? CliException.REFUSED : 0;
   }
 
-  /// Pauses jobs, and holds their retries.
+  /// Pauses jobs. A node of release 1.5 holds their retries only on request.
   private static JsonObject pause(RequestUrl url, JsonObject body, Invocation invocation) {
     JsonObject holding =
         JsonDocuments.JSON.createObjectBuilder(body).add("hold_retries", true).build();
@@ -400,6 +415,7 @@ public final class JobChangeCommands {
   private static JsonObject bulkBody(Change change, List<String> ids, Invocation invocation) {
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder().add("action", change.verb);
     add(body, "reason", invocation.option("--reason"));
+    add(body, "misfire_policy", invocation.option("--misfire-policy"));
     add(body, "by", invocation.option("--by"));
     add(body, "handler", invocation.option("--to-handler"));
     add(body, "queue", invocation.option("--to-queue"));

@@ -49,10 +49,4 @@ final class PendingRetryText {
   private static long nextAttempt(JsonObject job) {
     return JsonFields.number(job, "attempts_made") + 1;
   }
-
-  static String triggerWarning(String id) {
-    return "its pending retry will still be delivered, under a different webhook-id. To start a"
-        + " retry early without a second execution, use: scheduled-db jobs retry "
-        + id;
-  }
 }

@@ -326,7 +326,7 @@ public final class ExecutionExplainer {
               .with("created_at", job.createdAt()));
       return Verdict.DID_NOT_RUN;
     }
-    TimedPause pause = TimedPause.of(job, dueTimes);
+    PausePrediction pause = PausePrediction.of(job, now, dueTimes, reader);
     if (pause != null && pause.keeps(at)) {
       return despitePause(job, pause, at, now, reasons);
     }
@@ -402,10 +402,9 @@ public final class ExecutionExplainer {
   }
 
   private Verdict despitePause(
-      Job job, TimedPause pause, Instant at, Instant now, List<Reason> reasons) {
+      Job job, PausePrediction pause, Instant at, Instant now, List<Reason> reasons) {
     reasons.add(
-        withJobReason(Code.PAUSED, "the job is paused until " + pause.until(), job)
-            .with("since", job.updatedAt()));
+        withJobReason(Code.PAUSED, pause.description(), job).with("since", job.updatedAt()));
     Instant first = pause.afterFirstKept(at);
     if (at.isAfter(first) && exceedsMaxOccurrences(job, first, at)) {
       reasons.add(reachesMaxOccurrences(job));

@@ -178,9 +178,19 @@ public final class AsyncJobs {
         AsyncJobs::job);
   }
 
-  /** Runs {@link Jobs#resume} asynchronously. */
+  /** Runs {@link Jobs#resume(String, RequestOption...)} asynchronously. */
   public CompletableFuture<Job> resume(String id, RequestOption... options) {
     return act(id, "resume", options);
+  }
+
+  /** Runs {@link Jobs#resume(String, MisfirePolicy, RequestOption...)} asynchronously. */
+  public CompletableFuture<Job> resume(String id, MisfirePolicy policy, RequestOption... options) {
+    return requests.send(
+        ApiRequest.post(JOBS, id, "resume")
+            .field("misfire_policy", EnumNames.of(policy))
+            .with(options)
+            .repeatable(),
+        AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#acknowledge} asynchronously. */

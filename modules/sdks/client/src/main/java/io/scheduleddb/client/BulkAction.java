@@ -4,7 +4,7 @@ package io.scheduleddb.client;
 public enum BulkAction {
   /** Pauses the jobs; see {@link Jobs#pause}. */
   PAUSE,
-  /** Resumes the jobs; see {@link Jobs#resume}. */
+  /** Resumes the jobs; see {@link Jobs#resume(String, RequestOption...)}. */
   RESUME,
   /** Runs the jobs now; see {@link Jobs#trigger}. */
   TRIGGER,

@@ -126,7 +126,8 @@ public final class Jobs {
   }
 
   /**
-   * Pauses a job until it is resumed.
+   * Pauses a job until it is resumed. The pause holds everything that isn't running, including
+   * retries.
    *
    * @return the paused job
    */
@@ -145,12 +146,23 @@ public final class Jobs {
   }
 
   /**
-   * Resumes a paused job, or restarts a cancelled recurring job at its next time.
+   * Resumes a paused job, or restarts a cancelled recurring job at its next time. By default, the
+   * job's {@link MisfirePolicy} decides which scheduled times of the pause still run.
    *
    * @return the resumed job
    */
   public Job resume(String id, RequestOption... options) {
     return Requests.await(async.resume(id, options));
+  }
+
+  /**
+   * Resumes a paused job, and overrides its misfire policy for this pause.
+   *
+   * @param policy which scheduled times of the pause still run
+   * @return the resumed job
+   */
+  public Job resume(String id, MisfirePolicy policy, RequestOption... options) {
+    return Requests.await(async.resume(id, policy, options));
   }
 
   /**
@@ -164,16 +176,18 @@ public final class Jobs {
   }
 
   /**
-   * Starts an extra execution now, with a new {@code webhook-id}. The schedule is unchanged.
+   * Runs a job now, or after its open executions. A recurring job gets an extra execution with a
+   * new {@code webhook-id}, and its schedule is unchanged. A one-time job starts its pending
+   * execution or retry instead, if it has one.
    *
-   * @return the new execution
+   * @return the execution that runs
    */
   public Occurrence trigger(String id, RequestOption... options) {
     return Requests.await(async.trigger(id, options));
   }
 
   /**
-   * Starts an extra execution now, with its own payload instead of the job's.
+   * Runs a job like {@link #trigger}, with this payload instead of the job's.
    *
    * @return the new execution, which {@link Executions#await} can wait for
    */
@@ -203,8 +217,8 @@ public final class Jobs {
   }
 
   /**
-   * Starts the job's pending retries now. Unlike {@link #trigger}, this creates no execution: the
-   * call keeps its {@code webhook-id} and counts as one of the job's attempts.
+   * Starts the job's pending retries now. This creates no execution: the call keeps its {@code
+   * webhook-id} and counts as one of the job's attempts.
    *
    * @param id the job's id
    * @param options options for this request

@@ -4,7 +4,7 @@ package io.scheduleddb.client;
 public enum MisfirePolicy {
   /** Delivers all of them. */
   FIRE_ALL,
-  /** Delivers only the newest. */
+  /** Delivers only the newest, which also takes the place of one that is waiting to start. */
   FIRE_LAST,
   /** Delivers none of them. */
   SKIP

@@ -12,7 +12,7 @@ public enum Outcome {
   CANCELLED,
   /** The execution did not start, because an earlier one was still open. */
   SKIPPED,
-  /** The execution did not start, because the cluster was down or the job was paused. */
+  /** The execution did not start, because its job's misfire policy dropped it. */
   MISSED,
   /** A node failed during an at-most-once call, which may or may not have arrived. */
   UNKNOWN,

@@ -2,7 +2,10 @@ package io.scheduleddb.client;
 
 /** What happens when a job is due while its previous execution is still open. */
 public enum OverlapPolicy {
-  /** Skips the new execution. */
+  /**
+   * Skips the new scheduled time, unless the job has {@link MisfirePolicy#FIRE_ALL}. Triggers and
+   * scheduled times wait for each other.
+   */
   SKIP,
   /** Runs both executions concurrently. */
   ALLOW,
