@@ -25,11 +25,28 @@ import java.util.random.RandomGenerator;
 
 /// Supplies the real scheduler to the testkit's simulation.
 public final class TestSchedulers implements SchedulerFactory {
+  private static final Duration DEFAULT_RETENTION = Duration.ofHours(720);
+
+  private final Duration retention;
+
+  public TestSchedulers() {
+    this(DEFAULT_RETENTION);
+  }
+
+  private TestSchedulers(Duration retention) {
+    this.retention = retention;
+  }
+
+  @Override
+  public SchedulerFactory withRetention(Duration retention) {
+    return new TestSchedulers(retention);
+  }
+
   @Override
   public Starting create(
       Limits limits, JobStore store, InstantSource clock, RandomGenerator random) {
-    return new Parts(
-        new Scheduler(options(limits), store, Telemetry.Deliveries.NONE, clock, random, null));
+    SchedulerOptions options = options(limits, retention);
+    return new Parts(new Scheduler(options, store, Telemetry.Deliveries.NONE, clock, random, null));
   }
 
   @Override
@@ -41,6 +58,10 @@ public final class TestSchedulers implements SchedulerFactory {
   }
 
   public static SchedulerOptions options(Limits limits) {
+    return options(limits, DEFAULT_RETENTION);
+  }
+
+  private static SchedulerOptions options(Limits limits, Duration retention) {
     return new SchedulerOptions(
         limits.node(),
         limits.slotGap(),
@@ -50,8 +71,8 @@ public final class TestSchedulers implements SchedulerFactory {
         limits.buffered(),
         limits.catchUpRate(),
         1_000_000,
-        Duration.ofHours(720),
-        Duration.ofHours(720),
+        retention,
+        DEFAULT_RETENTION,
         SimulationSettings.FENCE,
         new SchedulerOptions.Defaults(
             null, Duration.ofSeconds(30), null, SchedulerOptions.Notifications.NONE),

@@ -455,6 +455,6 @@ public final class ExecutionExplainer {
             .with("retention", options.retention().toString())
         : Reason.of(
             Code.NO_RECORD,
-            "the history has no record of it: the job was paused or had a different schedule");
+            "the history has no record of it: the job was stopped or had a different schedule");
   }
 }

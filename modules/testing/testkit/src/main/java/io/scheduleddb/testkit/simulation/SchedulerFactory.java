@@ -29,6 +29,11 @@ public interface SchedulerFactory {
     throw new UnsupportedOperationException("this factory doesn't decode steps");
   }
 
+  /// Returns a factory whose schedulers keep their history for `retention`.
+  default SchedulerFactory withRetention(Duration retention) {
+    throw new UnsupportedOperationException("this factory has a fixed retention");
+  }
+
   /// Creates the scheduler of a process that has just started.
   Starting create(Limits limits, JobStore store, InstantSource clock, RandomGenerator random);
 
