@@ -138,6 +138,18 @@ class LateWorkTest extends HealthFixture {
     assertEquals("'unhealthy'", HttpWorker.at(it.get("/jobs/a"), "/health/status"));
   }
 
+  /// Returns the time of the oldest waiting execution, which may have replaced the first.
+  private static String waitingDue(WatchedSchedule it) {
+    return it
+        .get("/executions?job=a&status=waiting")
+        .getJsonArray("executions")
+        .getValuesAs(JsonObject.class)
+        .stream()
+        .map(execution -> execution.getString("scheduled_at"))
+        .min(String::compareTo)
+        .orElseThrow();
+  }
+
   /// Checks that the notification, the health, the execution and the queue all name the cause.
   private static void checkAnswers(WatchedSchedule it, Situation.Cause cause) {
     JsonObject notice = it.notices.getFirst().body();
@@ -146,10 +158,10 @@ class LateWorkTest extends HealthFixture {
     assertHas(cause.text(), health.getString("detail"));
     assertEquals(cause.reason(), health.getString("reason"));
     if (cause.waitingFor() != null) {
-      String due = notice.getString("scheduled_at");
       assertEquals(cause.waitingFor(), notice.getString("waiting_for"));
       assertEquals(
-          cause.waitingFor(), it.get("/jobs/a/executions/" + due).getString("waiting_for"));
+          cause.waitingFor(),
+          it.get("/jobs/a/executions/" + waitingDue(it)).getString("waiting_for"));
     }
     if (cause.queueCode() != null) {
       assertEquals(
@@ -157,7 +169,7 @@ class LateWorkTest extends HealthFixture {
           HttpWorker.at(it.get("/queues/q?explain=true"), "/obstacles/0/code"));
       String reasons =
           it
-              .get("/jobs/a/explain?at=" + FIRST_DUE)
+              .get("/jobs/a/explain?at=" + waitingDue(it))
               .getJsonArray("reasons")
               .getValuesAs(JsonObject.class)
               .stream()
