@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
@@ -79,7 +80,7 @@ class ReleasedLogsTest {
   @Test
   void theLogsContainEveryReleasedCommand() {
     // List a new command here until the logs of its release are recorded.
-    Set<Class<?>> unreleased = Set.of();
+    Set<Class<?>> unreleased = Set.of(JobCommand.RestartJob.class);
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));
