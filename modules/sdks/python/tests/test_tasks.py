@@ -96,7 +96,7 @@ def test_a_handle_reports_every_kind_of_end(echo):
 def test_jobs_and_executions_can_be_operated(app, echo, scheduled_db):
     app.jobs.put("report", echo.using(interval="1h", start_date=scheduled_db.now + timedelta(days=1)).job(1))
     assert app.jobs.pause("report")["paused"]
-    assert not app.jobs.resume("report")["paused"]
+    assert not app.jobs.resume("report", misfire_policy="skip")["paused"]
     assert app.jobs.acknowledge("report")["health"]["status"] == "healthy"
     assert app.jobs.update("report", work_timeout=timedelta(minutes=2))["work_timeout"] == "PT2M"
     execution_id = app.jobs.trigger("report")

@@ -142,10 +142,10 @@ final class DependencyUnblockingTest {
   }
 
   @Test
-  void aPausedOneTimeJobWaitsAndAPausedRecurringJobMissesTheRun() {
+  void aPausedOneTimeJobWaitsAndARecurringJobMissesTheRunOnRequest() {
     jobs.diamond(HOURLY);
     jobs.createAll(List.of(job("a", "'delay':'1m'"), job("b", after("a") + ",'delay':'10m'")));
-    jobs.post(200, "/jobs/t1/pause", "");
+    jobs.post(200, "/jobs/t1/pause", "{'misfire_policy':'skip'}");
     jobs.post(200, "/jobs/b/pause", "");
     jobs.advanceHours(1);
     assertEquals("export=completed t2=completed t1=missed report=skipped", jobs.states("t1"));

@@ -60,7 +60,12 @@ class GraphRunsTest {
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',
-      value = {"'priority':5|4", "'overlap_policy':'skip'|1", "'overlap_policy':'queue'|2"})
+      value = {
+        "'priority':5|4",
+        "'overlap_policy':'skip'|4",
+        "'overlap_policy':'queue'|4",
+        "'triggered_runs':'skip','misfire_policy':'fire_last'|1"
+      })
   void triggeredRunsWaitUnlessThePolicyIsExplicit(String fields, int runs) {
     graph.create("charge", "'manual':true");
     graph.create("pack", after("charge"));

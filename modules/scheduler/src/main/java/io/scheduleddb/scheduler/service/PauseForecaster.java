@@ -40,14 +40,15 @@ record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes, CommandChecks 
     Pause ended = job.endedPause(at.minus(job.spec().offset()), misfire);
     Misfire policy = job.with(ended).pausePolicy();
     CommandChecks.Held held = checks.resume(job, ended);
-    List<Instant> all = times(job, ended.until(), limit);
-    List<Instant> fresh =
-        all.stream()
-            .filter(due ->
-                !ended.followsJob()
-                    || !MisfireRules.isTooOld(
-                        job.spec().policies(), Duration.between(due, ended.until())))
-            .toList();
+    List<Instant> all = times(job, job.nextDue(), ended.until(), limit);
+    Duration maxAge = ended.followsJob() ? job.spec().policies().misfireMaxAge() : null;
+    if (maxAge != null && all.size() == limit && isTooOld(job, all.getLast(), ended)) {
+      // The times that are recent enough to run are beyond the limit.
+      Instant tooOld = ended.until().minus(maxAge).minusMillis(1);
+      Instant first = UnknownZones.known(() -> dueTimes.next(job.spec(), tooOld));
+      all.addAll(times(job, first, ended.until(), limit));
+    }
+    List<Instant> fresh = all.stream().filter(due -> !isTooOld(job, due, ended)).toList();
     List<Instant> running = new ArrayList<>(held.kept());
     running.addAll(
         switch (policy) {
@@ -64,11 +65,16 @@ record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes, CommandChecks 
     return new PauseService.Forecast((int) Math.min(room, running.size()), total - running.size());
   }
 
-  /// Returns the job's times up to `until` that have no entry.
-  private List<Instant> times(Job job, Instant until, int limit) {
+  private static boolean isTooOld(Job job, Instant due, Pause ended) {
+    return ended.followsJob()
+        && MisfireRules.isTooOld(job.spec().policies(), Duration.between(due, ended.until()));
+  }
+
+  /// Returns the job's times from `first` up to `until` that have no entry.
+  private List<Instant> times(Job job, @Nullable Instant first, Instant until, int limit) {
     List<Instant> times = new ArrayList<>();
     DueSource.Search search = dueTimes.search(job.spec());
-    for (Instant due = job.nextDue(); due != null && !due.isAfter(until) && times.size() < limit; ) {
+    for (Instant due = first; due != null && !due.isAfter(until) && times.size() < limit; ) {
       Instant last = due;
       if (!due.equals(job.nextDue()) || reader.openExecutions().entry(job.number(), due) == null) {
         times.add(due);

@@ -333,9 +333,26 @@ class DashboardOnCallIT {
     browser.go("errors?queue=meter").sees("the job was paused");
     browser.go("failures?queue=meter").sees("Missed").click("Redeliver all");
     browser.sees("1 execution with the outcome missed").confirm("Back");
-    browser.go("jobs/meter").click("Resume").sees("meter: resumed.").click("Pause");
-    browser.sees("even if the job has misfire_policy fire_all");
+    browser.go("jobs/meter").click("Resume").sees("meter: resumed.");
     post("/jobs/meter/cancel", "{}");
+  }
+
+  @Test
+  void aResumeSaysWhatWillRunAndOffersToSkipIt() throws Exception {
+    for (String id : List.of("gauge-1", "gauge-2")) {
+      create(id, "gauge", NOW);
+      post("/jobs/" + id + "/pause", "{}");
+    }
+
+    browser.open("jobs?queue=gauge").sees("2 found").click("Resume");
+    browser.sees("The resume runs 2 scheduled times.").confirm("Back");
+    browser.open("jobs/gauge-1").click("Resume").sees("The resume runs 1 scheduled time.");
+    browser.confirm("Skip all scheduled times of the pause").confirm("Skip and resume");
+    browser.sees("gauge-1: resumed. The pause drops 1 scheduled time.");
+    browser.open("jobs/gauge-2").click("Resume").confirm("Resume job").sees("gauge-2: resumed.");
+
+    post(lease("gauge") + "/complete", "{}");
+    assertEquals("completed", status("gauge-2"));
   }
 
   @Test
