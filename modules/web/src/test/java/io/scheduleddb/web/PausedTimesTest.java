@@ -191,6 +191,20 @@ final class PausedTimesTest extends HealthFixture {
   }
 
   @Test
+  void aHeldTimeThatBecomesTheOnlyOneRunsAtMostOnce() {
+    create("a", NIGHTLY + WEBHOOK);
+    post("/jobs/a/pause", "");
+    hours(2);
+
+    http.send(200, "PUT", "/jobs/a", "{'timestamp':'2026-01-02T05:00:00Z'" + WEBHOOK + "}");
+    post("/jobs/a/resume", "");
+    minutes(1);
+
+    assertEquals(1, scheduler.receiver.calls.size());
+    assertEquals("completed", http.get("/jobs/a").getString("status"));
+  }
+
+  @Test
   void aBulkResumeAndItsDryRunAddUpAllJobs() {
     create("a", HOURLY + WEBHOOK);
     create("b", HOURLY + WEBHOOK + FIRE_ALL);

@@ -110,6 +110,7 @@ class DryRunRefusalsTest {
 
   @Test
   void aTimeThatAPauseHasMissedIsRefused() {
+    jobs.post("/jobs/daily-paused/pause", "{'misfire_policy':'skip'}");
     String job = "{'timestamp':'2030-03-04T12:00:01Z'}";
     bothGet("has already finished", "PUT", "/jobs/daily-paused", job);
   }

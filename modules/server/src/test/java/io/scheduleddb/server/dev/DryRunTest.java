@@ -98,7 +98,9 @@ class DryRunTest {
       cases.add(actions.stream().map(action -> command(action, "-l all=yes")).toList());
       cases.add(actions.stream().map(DryRunTest::bulk).toList());
     }
-    cases.add(List.of(new Case("POST /jobs/{id}/retry", "", "")));
+    cases.add(
+        List.of(
+            new Case("POST /jobs/{id}/retry", "", ""), new Case("POST /jobs/{id}/resume", "", "")));
     String reassign = "{'action':'reassign','ids':['{id}'],'handler':'newer'}";
     cases.add(
         List.of(

@@ -70,13 +70,16 @@ final class DeliveryEndpointsTest {
   }
 
   @Test
-  void triggeringAOneTimeJobReportsItsPendingRetry() {
+  void triggeringAOneTimeJobStartsItsPendingRetry() {
+    server.create("{\"id\":\"once\",\"delay\":\"1s\"," + TARGET + "}");
+    server.scheduler.advance(Duration.ofSeconds(2));
     server.scheduler.receiver.respondWith(200, null);
-    server.create("{\"id\":\"later\",\"delay\":\"1h\"," + TARGET + "}");
-    assertFalse(server.post("/jobs/later/trigger", "").body().contains("retry_pending"));
-    server.scheduler.receiver.respondWith(500, null);
-    server.create("{\"id\":\"once\",\"timestamp\":1," + TARGET + "}");
-    assertTrue(server.post("/jobs/once/trigger", "").body().contains("\"retry_pending\":true"));
+
+    assertTrue(server.post("/jobs/once/trigger", "").body().contains("\"origin\":\"scheduled\""));
+    server.scheduler.advance(Duration.ofSeconds(1));
+
+    assertTrue(server.get("/jobs/once").body().contains("\"status\":\"completed\""));
+    assertEquals(2, server.get("/jobs/once/executions").body().split("scheduled_at", -1).length);
   }
 
   @Test
