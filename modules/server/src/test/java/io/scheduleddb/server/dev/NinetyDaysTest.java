@@ -8,6 +8,8 @@ import io.scheduleddb.client.RetryPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +25,8 @@ class NinetyDaysTest {
   private Shop shop;
   private Campaign campaign;
   private int day;
+  private String repeatedAlarm = "";
+  private int repetitions;
 
   @Test
   void everyIncidentAndNothingElseIsReported(@TempDir Path directory) throws IOException {
@@ -59,9 +63,12 @@ class NinetyDaysTest {
     // The dependent job has the same destination, so only its predecessor is reported.
     incident("export", 1, 4, () -> shop.stop("data"), () -> shop.deploy("data"));
 
-    shop.snapshotTime = Duration.ofHours(36);
-    days(2);
-    shop.snapshotTime = Duration.ZERO;
+    incident(
+        "backup",
+        2,
+        2,
+        () -> shop.snapshotTime = Duration.ofHours(36),
+        () -> shop.snapshotTime = Duration.ZERO);
     incident("backup", 1, 4, () -> shop.stop("ops"), () -> shop.deploy("ops"));
   }
 
@@ -111,7 +118,7 @@ class NinetyDaysTest {
     shop.advance(Duration.ofSeconds(5));
     assertEquals(JobStatus.COMPLETED, shop.status("mail"));
     shop.cli("jobs", "cancel", "removed");
-    days(1, "missed code");
+    days(1, "missed code", "overdue ledger");
     shop.statuses.clear();
     shop.cli("jobs", "resume", "held");
     days(1);
@@ -125,7 +132,7 @@ class NinetyDaysTest {
     days(5);
     shop.deploy("ops");
     shop.cli("jobs", "resume", "backup");
-    days(1);
+    days(1, "missed backup");
 
     // A deployment of ten minutes, during which the invoices become due.
     shop.advance(Duration.ofHours(15).minusMinutes(1));
@@ -143,12 +150,17 @@ class NinetyDaysTest {
 
   private void incident(
       String job, int daysUntilReported, int daysUntilRepaired, Runnable cause, Runnable repair) {
+    // A schedule loses times during each incident, and reports them up to once a day.
+    repeatedAlarm = "missed " + job;
+    repetitions = 0;
     cause.run();
     days(daysUntilReported, "overdue " + job);
     days(daysUntilRepaired - daysUntilReported);
     repair.run();
     days(1, "recovered " + job);
     days(1);
+    assertEquals(job.equals("reindex"), repetitions == 0, repeatedAlarm + " by day " + day);
+    repeatedAlarm = "";
   }
 
   private void days(int count, String... expected) {
@@ -160,6 +172,9 @@ class NinetyDaysTest {
       shop.cli("jobs", "trigger", "reindex");
       shop.advance(Duration.ofDays(1));
     }
-    assertEquals(List.of(expected), shop.takeAlarms(), "by day " + day);
+    List<String> alarms = new ArrayList<>(shop.takeAlarms());
+    repetitions += Collections.frequency(alarms, repeatedAlarm);
+    alarms.removeIf(repeatedAlarm::equals);
+    assertEquals(List.of(expected), alarms, "by day " + day);
   }
 }

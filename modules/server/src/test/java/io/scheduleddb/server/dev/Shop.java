@@ -47,7 +47,7 @@ final class Shop implements AutoCloseable {
         - {id: export, cron_expression: 0 1 * * *, queue: data, handler: export}
         - {id: publish, after: [export], queue: web, webhook_url: RECEIVER/publish}
         - {id: report, cron_expression: 0 9 * * *, queue: web, webhook_url: RECEIVER/report}
-        - {id: import, cron_expression: 0-15/5 6 * * *, queue: web, webhook_url: RECEIVER/import, timeout: 10m}
+        - {id: import, cron_expression: 0-10/5 6 * * *, queue: web, webhook_url: RECEIVER/import, timeout: 10m}
         - {id: reindex, manual: true, queue: web, webhook_url: RECEIVER/reindex}
       """;
 
