@@ -96,6 +96,11 @@ public record PlannedSchedule(
     };
   }
 
+  /// Returns whether the event `missed` can be due, which waits an hour for a later time to start.
+  public boolean mayHaveDroppedATime(Instant now) {
+    return episode != Episode.UNEVENTFUL && !now.isBefore(firstAffected.plus(DEFAULT_PATIENCE));
+  }
+
   private @Nullable Report exceededLimit() {
     return overdueAfter == null || overdueAfter.equals(NotificationRule.NEVER_OVERDUE)
         ? null

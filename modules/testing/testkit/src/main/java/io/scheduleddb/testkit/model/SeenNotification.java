@@ -80,7 +80,7 @@ public record SeenNotification(
     return new SeenNotification(
         delivery.executionId(),
         trigger ? text(payload, "class") : "recovered",
-        key[1].equals("job") ? key[2] : null,
+        key[1].equals("job") || key[1].equals("missed") ? key[2] : null,
         trigger ? Instant.parse(text(payload, "timestamp")) : delivery.due(),
         destination(delivery, NotificationFormat.PAGERDUTY, text(event, "routing_key")));
   }

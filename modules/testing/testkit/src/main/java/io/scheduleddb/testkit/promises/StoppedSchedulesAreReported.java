@@ -99,6 +99,14 @@ public final class StoppedSchedulesAreReported extends Promise {
         "the wrong destination",
         notification,
         plan);
+    if (notification.event().equals("missed")) {
+      check(
+          plan.mayHaveDroppedATime(notification.time().plus(CLOCK_SKEW)),
+          "a time is reported as missed too early",
+          notification,
+          plan);
+      return;
+    }
     checkIsTrue(notification);
     mayKnow = true;
     if (last != null && last.notification.id().equals(notification.id())) {
