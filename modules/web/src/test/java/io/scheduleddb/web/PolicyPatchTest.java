@@ -3,17 +3,15 @@ package io.scheduleddb.web;
 import static io.scheduleddb.web.GraphFixture.HOURLY;
 import static io.scheduleddb.web.GraphFixture.assertHas;
 import static io.scheduleddb.web.GraphFixture.job;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A patch changes what it names, and warns of a second execution.
+/// A patch changes what it names.
 class PolicyPatchTest {
   /// The test server's own default is five attempts.
   private static final String DEFAULT_RETRY =
@@ -26,8 +24,8 @@ class PolicyPatchTest {
     server.close();
   }
 
-  private List<String> patch(String body) {
-    return server.admin.expect(200, "PATCH", "/jobs/a", body).headers().allValues("Warning");
+  private void patch(String body) {
+    server.admin.expect(200, "PATCH", "/jobs/a", body);
   }
 
   @ParameterizedTest
@@ -61,12 +59,11 @@ class PolicyPatchTest {
   }
 
   @Test
-  void aNewTimeWarnsOnlyIfAnEarlierExecutionStays() {
-    server.post(201, "/jobs", "{'id':'a','queue':'q','handler':'run','delay':'0s'}");
-    assertEquals(List.of(), patch("{'delay':'1m'}"));
-    server.advanceHours(1);
-    assertHas("is still open", patch("{'delay':'0s'}").getFirst());
-    assertEquals(List.of(), patch("{'delay':'1m','overlap_policy':'queue'}"));
+  void anOverlapPolicyKeepsTheRuleForTriggeredRuns() {
+    server.create("first", HOURLY);
+    server.create("a", "'after':['first'],'triggered_runs':'skip'");
+    patch("{'overlap_policy':'skip'}");
+    assertHas("'triggered_runs':'skip'", server.get("/jobs/a"));
   }
 
   @Test

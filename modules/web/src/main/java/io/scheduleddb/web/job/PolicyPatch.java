@@ -27,9 +27,6 @@ public final class PolicyPatch {
 
   /// Removes the defaults from `job` that `patch` may change.
   static void removeDefaults(Map<String, Object> job, Map<String, Object> patch, JobSpec spec) {
-    if (patch.containsKey("overlap_policy")) {
-      job.remove("triggered_runs");
-    }
     if (spec.policies().queuesTriggeredRuns()) {
       job.remove("overlap_policy");
     }
