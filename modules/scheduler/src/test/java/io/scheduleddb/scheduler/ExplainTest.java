@@ -341,7 +341,8 @@ class ExplainTest {
     create();
     simulation.apply(new PauseCommand.PauseJob(JOB, null, List.of()));
     simulation.advance(MINUTE.multipliedBy(2));
-    assertExplained(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.PAUSED);
+    assertExplained(in(60), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.PAUSED);
+    assertExplained(in(120), Verdict.OPEN, Code.SCHEDULE, Code.PAUSED);
     simulation.apply(new PauseCommand.ResumeJob(JOB, in(180)));
     assertExplained(in(120), Verdict.UNKNOWN, Code.SCHEDULE, Code.NO_RECORD);
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.web;
 
 import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
@@ -31,7 +32,7 @@ final class PausedParentTest {
     worker.sleep(lease, "5s");
     http.advance(secondsBeforePause);
 
-    assertTrue(worker.warning(200, "/jobs/job/pause").contains("holds 1 suspended execution"));
+    worker.post("/jobs/job/pause", "");
     http.advance(10);
     assertEquals("", worker.payloads());
     assertEquals("'job_paused'", at(http.execution(lease), "/waiting_for"));
@@ -50,7 +51,7 @@ final class PausedParentTest {
     String call =
         worker.children(parent, ",'delay':'2s','webhook_url':'http://a.test/'", "call").getFirst();
 
-    assertTrue(worker.warning(200, "/jobs/parent/pause").contains("the open children (4)"));
+    worker.post("/jobs/parent/pause", "");
     worker.children(parent, CHILD, "added");
     worker.awaitChildren(parent);
     http.advance(5);
@@ -89,8 +90,23 @@ final class PausedParentTest {
   }
 
   @Test
+  void aTriggerDuringAPauseWaitsForASuspendedExecution() {
+    JsonObject first = worker.start("job", "");
+    worker.sleep(first, "1s");
+    worker.post("/jobs/job/pause", "");
+
+    assertTrue(worker.warning(202, "/jobs/job/trigger").contains("is suspended"));
+    assertEquals("", worker.payloads());
+    worker.post("/jobs/job/resume", "");
+    JsonObject woken = worker.take();
+    assertEquals(first.get("webhook_id"), woken.get("webhook_id"));
+    worker.complete(woken);
+    assertNotEquals(first.get("webhook_id"), worker.take().get("webhook_id"));
+  }
+
+  @Test
   void anExecutionThatIsTriggeredDuringAPauseIsNotHeld() {
-    worker.sleep(worker.start("job", ""), "1s");
+    worker.sleep(worker.start("job", ",'overlap_policy':'allow'"), "1s");
     worker.post("/jobs/job/pause", "");
 
     assertTrue(worker.warning(202, "/jobs/job/trigger").contains("is suspended"));
