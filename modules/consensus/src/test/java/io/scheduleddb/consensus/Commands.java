@@ -295,8 +295,10 @@ public final class Commands {
   }
 
   private JobCommand.ReplaceJob replace() {
+    JobCommand.CreateJob job = create();
+    JobCommand.CreateJob edited = job.with(job.spec().withEdit(maybe(this::edit)));
     return new JobCommand.ReplaceJob(
-        create(), time(), list(this::time, 5), list(this::time, 5), list(this::time, 5));
+        edited, time(), list(this::time, 5), list(this::time, 5), list(this::time, 5));
   }
 
   private Precondition expected() {
@@ -366,8 +368,7 @@ public final class Commands {
         random.nextBoolean()
             ? QueuePlacement.NONE
             : new QueuePlacement(maybe(this::text), random.nextInt(10), maybe(this::text)),
-        notifications(),
-        random.nextInt(4) == 0 ? edit() : null);
+        notifications());
   }
 
   private ScheduleEdit edit() {
