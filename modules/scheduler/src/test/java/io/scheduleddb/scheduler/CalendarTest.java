@@ -193,7 +193,7 @@ class CalendarTest {
     put(closed());
     simulation.advance(Duration.ofSeconds(12));
     simulation.resume("a");
-    assertEquals(List.of(in(20), in(30)), arrivalsAfter(35));
+    assertEquals(List.of(in(13), in(20), in(30)), arrivalsAfter(35));
   }
 
   @Test

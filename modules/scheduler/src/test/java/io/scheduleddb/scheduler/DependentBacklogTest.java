@@ -83,10 +83,26 @@ class DependentBacklogTest {
   }
 
   @Test
-  void runsThatAreOnTimeStillOverlap() {
+  void runsWaitWhileNoWorkerTakesTheFirst() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       createGraph(simulation, worker());
       simulation.advance(Duration.ofMinutes(1));
+      LeaseFixture workers = new LeaseFixture(simulation);
+      for (int i = 0; i < 10; i++) {
+        workers.advance(1);
+        workers.poll(1).forEach(lease -> workers.report(lease, LeaseFixture.COMPLETE));
+      }
+      assertEquals(Collections.nCopies(8, Outcome.COMPLETED), simulation.outcomes("load"));
+    }
+  }
+
+  @Test
+  void runsThatAreOnTimeStillOverlap() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      createGraph(simulation, worker());
+      simulation.advance(Duration.ofSeconds(3));
+      assertEquals(1, new LeaseFixture(simulation).poll(1).size());
+      simulation.advance(Duration.ofSeconds(20));
       assertEquals(7, Collections.frequency(simulation.outcomes("load"), Outcome.SKIPPED));
     }
   }

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Pausing a dependent job or its predecessor.
 class DependentPauseTest {
@@ -66,7 +68,7 @@ class DependentPauseTest {
   }
 
   @Test
-  void anExecutionThatWaitsForItsDelayIsMissed() {
+  void anExecutionThatWaitsForItsDelayRunsAtTheResume() {
     createRecurring();
     follow("second", "first", 10);
     follow("third", "second", 0);
@@ -76,8 +78,21 @@ class DependentPauseTest {
     assertEquals(List.of(), simulation.arrivals("second"));
     simulation.resume("second");
     advanceTo(55);
-    assertEquals(List.of(Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("second"));
-    assertEquals(List.of(Outcome.SKIPPED, Outcome.COMPLETED), simulation.outcomes("third"));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("second"));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("third"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FIRE_ALL, 3", "FIRE_LAST, 1", "SKIP, 0"})
+  void thePolicyOfTheResumeDecidesAboutTheHeldRuns(Misfire policy, int runs) {
+    createRecurring();
+    follow("second", "first", 0);
+    simulation.apply(PAUSE);
+    advanceTo(65);
+    simulation.apply(new PauseCommand.EndPause(new JobId("second"), null, policy, null));
+    advanceTo(75);
+    assertEquals(runs, simulation.arrivals("second").size());
+    assertEquals(3, simulation.outcomes("second").size());
   }
 
   /// Unblocks the run of second 20 after the dependent's pause has expired, but before the leader
@@ -131,8 +146,8 @@ class DependentPauseTest {
     createRecurring();
     follow("second", "first", 30);
     advanceTo(75);
-    assertEquals(
-        List.of(Outcome.FAILED, Outcome.MISSED, Outcome.MISSED), simulation.outcomes("second"));
+    assertEquals(List.of(Outcome.FAILED), simulation.outcomes("second"));
+    assertEquals(1, simulation.arrivals("second").size());
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -301,7 +302,8 @@ class ExplainTest {
   void attributesTheSkipOfAQueuedExecutionToThePause() {
     new LeaseFixture(simulation).create(JobSamples.every("minutely", MINUTE, in(0)));
     simulation.advance(Duration.ofSeconds(65));
-    simulation.apply(new PauseCommand.PauseJob(JOB, null, List.of()));
+    simulation.apply(
+        new PauseCommand.PauseJob(JOB, null, List.of(), new Pause(Pause.OPEN, Misfire.SKIP)));
     assertSkippedBy(Code.PAUSED);
   }
 
@@ -309,7 +311,7 @@ class ExplainTest {
   void attributesATimeThatWasMissedInAPauseToThePause() {
     create();
     simulation.apply(new PauseCommand.PauseJob(JOB, null, List.of()));
-    simulation.advance(Duration.ofSeconds(90));
+    simulation.advance(Duration.ofSeconds(150));
     simulation.apply(new PauseCommand.EndPause(JOB, null, null, null));
     simulation.advance(Duration.ofSeconds(5));
     Reason reason = explain(in(60)).reasons().getLast();

@@ -48,7 +48,7 @@ class ExplainTimedPauseTest {
 
   @ParameterizedTest
   @CsvSource({
-    "210,          , 0, 456",
+    "210,          , 0, 3456",
     "210, SKIP     , 2, 45",
     "180, SKIP     , 0, 456",
     " 30, SKIP     , 2, 12",

@@ -142,7 +142,7 @@ class HeldRetriesTest {
   void aResumeKeepsTheBackoffAndEndsTheHoldForLaterPauses() {
     holdInBackoff(Kind.WEBHOOK, false);
     job.perform(Operation.RESUME);
-    job.perform(Operation.PAUSE);
+    job.pauseLettingRetriesContinue();
     observed.workUntil(40);
     assertEquals(34, observed.starts.getLast().second());
   }

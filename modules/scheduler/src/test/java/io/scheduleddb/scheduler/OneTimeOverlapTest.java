@@ -92,10 +92,10 @@ class OneTimeOverlapTest {
   @ParameterizedTest
   @NullSource
   @EnumSource(names = {"SKIP", "ALLOW"})
-  void aReplacementRunsConcurrentlyByDefault(@Nullable Overlap overlap) {
+  void aReplacementRunsConcurrentlyOnlyIfThatIsAllowed(@Nullable Overlap overlap) {
     start(overlap);
     replace(3);
-    assertCallsAt(1, 3);
+    assertCallsAt(1, overlap == Overlap.ALLOW ? 3 : 21);
   }
 
   @Test
@@ -205,7 +205,7 @@ class OneTimeOverlapTest {
     advanceTo(3);
     trigger(null);
     simulation.apply(new PauseCommand.ResumeDeliveries());
-    assertCallsAt(1, 3);
+    assertCallsAt(1, 21);
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.SKIPPED, Outcome.COMPLETED),
         simulation.outcomes("once"));

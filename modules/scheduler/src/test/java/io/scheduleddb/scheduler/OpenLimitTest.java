@@ -136,7 +136,10 @@ class OpenLimitTest {
     addOpen(MAX_OPEN - 1, SlotEntry.Origin.SCHEDULED);
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.once("a", in(6))));
     simulation.sleep(Duration.ofSeconds(7));
-    assertInstanceOf(Reply.Refused.class, replace(JobSamples.once("a", in(7))));
+    JobCommand.CreateJob again = JobSamples.once("a", in(7));
+    Policies queue = new Policies(Misfire.FIRE_ALL, Overlap.QUEUE, Policies.Guarantee.AT_LEAST_ONCE);
+    assertInstanceOf(
+        Reply.Refused.class, replace(again.with(again.spec().copy(it -> it.policies = queue))));
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.every("a", INTERVAL, in(7))));
     addOpen(MAX_OPEN, SlotEntry.Origin.TRIGGERED);
     simulation.sleep(INTERVAL);

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -163,12 +164,18 @@ class OverlapTest {
         simulation.arrivals("r").getLast());
   }
 
+  private void pauseWithSkip() {
+    simulation.apply(
+        new PauseCommand.PauseJob(
+            new JobId("r"), null, List.of(), new Pause(Pause.OPEN, Misfire.SKIP)));
+  }
+
   @Test
-  void aPauseSkipsAWaitingExecutionAndACancelEndsIt() {
+  void aPauseWithSkipOrACancelEndsAWaitingExecution() {
     responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
-    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    pauseWithSkip();
     advanceTo(100);
     assertEquals(List.of(in(20)), dues());
     assertEquals(Outcome.SKIPPED, outcome(40));
@@ -302,7 +309,7 @@ class OverlapTest {
     advanceTo(42);
     simulation.apply(new PauseCommand.PauseDeliveries(null, null));
     advanceTo(47);
-    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    pauseWithSkip();
     simulation.apply(new PauseCommand.ResumeDeliveries());
     advanceTo(55);
     assertEquals(List.of(in(20)), dues());

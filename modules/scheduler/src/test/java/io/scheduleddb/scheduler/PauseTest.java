@@ -86,9 +86,9 @@ class PauseTest {
   }
 
   @Test
-  void executionsDuringAPauseAreMissedByDefault() {
+  void aPauseWithSkipMissesItsTimes() {
     every(Bounds.NONE);
-    pause(null, null);
+    pause(null, Misfire.SKIP);
     advance(34);
     resume(null);
     advance(10);
@@ -156,7 +156,7 @@ class PauseTest {
 
   @Test
   void theJobsPolicyAppliesAfterAPauseThatEndedDuringAnOutage() {
-    pauseIntoOutage(Misfire.FIRE_ALL, Overlap.SKIP, null);
+    pauseIntoOutage(Misfire.FIRE_ALL, Overlap.SKIP, Misfire.SKIP);
     advance(5);
     assertEquals(List.of(in(30), in(40), in(50), in(60)), delivered());
     assertEquals(List.of(Outcome.MISSED, Outcome.MISSED), simulation.outcomes("r").subList(0, 2));
@@ -241,7 +241,7 @@ class PauseTest {
     advance(60);
     resume(null);
     advance(60);
-    assertEquals(List.of(in(70), in(80)), simulation.arrivals("r"));
+    assertEquals(List.of(in(60), in(70)), delivered());
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
   }
 
@@ -252,14 +252,14 @@ class PauseTest {
         JobSamples.every("r", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1));
     simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), once));
     advance(10);
-    pause(null, null);
+    pause(null, Misfire.SKIP);
     assertEquals(List.of(Outcome.SKIPPED), simulation.outcomes("r"), "it waited for its queue");
     resume(null);
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
   }
 
   @Test
-  void theMaxAgeDoesNotApplyToAPausesBacklogEvenInAQueue() {
+  void theMaxAgeDoesNotApplyToABacklogThatAResumeAsksFor() {
     simulation.apply(new QueueCommand.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     Policies policies =
         new Policies(
@@ -269,7 +269,7 @@ class PauseTest {
     simulation.apply(JobSamples.in(new QueuePlacement("mail", 5, null), create));
     pause(null, null);
     advance(60);
-    resume(null);
+    resume(Misfire.FIRE_ALL);
     advance(1);
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
@@ -302,13 +302,13 @@ class PauseTest {
         });
     simulation.apply(new JobCommand.CreateJob(spread, in(600), null, null));
     advance(600);
-    pause(null, null);
+    pause(null, Misfire.SKIP);
     advance(1);
     resume(null);
     advance(300);
     assertEquals(List.of(spread.startOf(in(600))), simulation.arrivals("r"));
     advance(300);
-    pause(null, null);
+    pause(null, Misfire.SKIP);
     advance(400);
     resume(null);
     advance(1);
@@ -333,7 +333,7 @@ class PauseTest {
   @Test
   void aCancelOrANewScheduleRecordsTheMissedExecutions() {
     every(Bounds.NONE);
-    pause(null, null);
+    pause(null, Misfire.SKIP);
     advance(34);
     simulation.ask(jobs ->
         jobs.replace(JobSamples.draft("r", Duration.ofSeconds(7), in(0), Bounds.NONE), ANY));
@@ -356,7 +356,7 @@ class PauseTest {
             List.of(),
             List.of(),
             List.of()));
-    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    pause(null, Misfire.SKIP);
     advance(20);
     assertEquals(List.of(), simulation.arrivals("r"));
     assertEquals(List.of(in(10)), dues());

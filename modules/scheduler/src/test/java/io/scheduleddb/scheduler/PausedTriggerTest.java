@@ -57,8 +57,8 @@ class PausedTriggerTest {
   }
 
   @Test
-  void aOneTimeJobKeepsItsScheduledExecution() {
+  void aOneTimeJobRunsOnlyForTheTrigger() {
     triggerWhilePausedAndResume(JobSamples.once("job", in(30)));
-    assertEquals(2, simulation.arrivals("job").size());
+    assertEquals(1, simulation.arrivals("job").size());
   }
 }

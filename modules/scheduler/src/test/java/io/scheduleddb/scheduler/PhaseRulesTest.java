@@ -10,12 +10,14 @@ import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
@@ -227,7 +229,7 @@ class PhaseRulesTest {
     if (!whileRunning) {
       observed.fail();
     }
-    (newTime ? job.dueIn(3600) : job).set(JobSchema.PAYLOAD, payload).put();
+    (newTime ? job.dueIn(40) : job).set(JobSchema.PAYLOAD, payload).put();
     observed.fail();
     observed.workUntil(60);
     assertEquals(checkpoint, observed.starts.get(1).checkpoint());
@@ -258,7 +260,7 @@ class PhaseRulesTest {
   }
 
   @Test
-  void aTriggerOfAPausedOneTimeJobRunsAlthoughItsReleasedLeaseWaits() {
+  void aTriggerOfAPausedOneTimeJobStartsItsReleasedLease() {
     define(Kind.WORKER, false).put();
     observed.start(6);
     job.perform(Operation.PAUSE);
@@ -268,15 +270,15 @@ class PhaseRulesTest {
     observed.report(LeaseFixture.RELEASE);
     observed.workUntil(20);
     assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
-    assertEquals(JobStatus.PAUSED, simulation.job("job").status());
+    assertEquals(JobStatus.COMPLETED, simulation.job("job").status());
   }
 
   @Test
-  void anExecutionFromAPauseOutlastsItsMaxAgeAndANewPayload() {
+  void anExecutionThatAResumeAsksForOutlastsItsMaxAgeAndANewPayload() {
     define(Kind.WORKER, false).set(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(10)).put();
     job.perform(Operation.PAUSE);
     observed.idle(30);
-    job.perform(Operation.RESUME);
+    simulation.apply(new PauseCommand.EndPause(ObservedJob.ID, null, Misfire.FIRE_ALL, null));
     observed.idle(2);
     job.change(JobSchema.PAYLOAD, "2");
     observed.workUntil(40);
@@ -310,7 +312,7 @@ class PhaseRulesTest {
     observed.report(LeaseFixture.RELEASE);
     observed.workUntil(60);
     assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
-    job.perform(Operation.RESUME);
+    simulation.apply(new PauseCommand.EndPause(ObservedJob.ID, null, Misfire.FIRE_ALL, null));
     observed.workUntil(65);
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), observed.outcomes());
   }

@@ -194,11 +194,12 @@ class PhaseTableTest {
     return switch (effect) {
       case "409", "Continues", "No effect", "Gets the payload", "Its retry gets the payload" ->
           usual;
-      case "Waits for the resume" -> List.of("after the resume");
+      case "Waits for the resume", "Its retry waits for the resume" -> List.of("after the resume");
       case "Cancelled", "Not retried" -> List.of();
       case "Starts now" -> List.of("now");
       case "Moves", "Superseded" -> List.of("at the new time");
       case "Another starts now" -> Stream.concat(Stream.of("now"), usual.stream()).toList();
+      case "Another follows" -> Stream.concat(usual.stream(), usual.stream()).toList();
       case "Another is scheduled" ->
           Stream.concat(usual.stream(), Stream.of("at the new time")).toList();
       default -> throw new AssertionError("unknown effect: " + effect);

@@ -156,6 +156,10 @@ final class ScenarioJob {
     return refusal;
   }
 
+  void pauseLettingRetriesContinue() {
+    request(it -> it.pauses().pause(id, null, null, false, null, ANY));
+  }
+
   void pauseHoldingRetries() {
     request(it -> it.pauses().pause(id, null, null, true, null, ANY));
   }

@@ -1,0 +1,259 @@
+package io.scheduleddb.scheduler;
+
+import static io.scheduleddb.scheduler.NightlyJob.night;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.PauseService;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Whatever holds a job's scheduled times, its misfire policy decides, and losses are reported.
+class HeldTimesTest {
+  enum Hold {
+    OUTAGE,
+    PAUSE,
+    PAUSE_AFTER_THE_FIRST_NIGHT,
+    NO_WORKER
+  }
+
+  @TempDir Path directory;
+  private Simulation simulation;
+  private NightlyJob job;
+
+  @BeforeEach
+  void boot() {
+    simulation = new Simulation(directory, 1);
+    job = new NightlyJob(simulation);
+  }
+
+  @AfterEach
+  void close() {
+    simulation.close();
+  }
+
+  private void holdForFourNights(Hold hold) {
+    switch (hold) {
+      case OUTAGE -> {
+        simulation.sleep(Duration.between(simulation.now(), night(4).plusSeconds(60)));
+        simulation.crash();
+        simulation.advance(Duration.ofSeconds(5));
+      }
+      case PAUSE, PAUSE_AFTER_THE_FIRST_NIGHT -> {
+        job.waitThrough(hold == Hold.PAUSE ? 0 : 1);
+        job.pause(null);
+        job.waitThrough(4);
+        job.resume(null);
+      }
+      case NO_WORKER -> job.waitThrough(4);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theNewestTimeRunsAndTheOthersAreReported(Hold hold) {
+    job.put();
+    holdForFourNights(hold);
+    assertEquals(List.of(night(4)), job.work());
+    assertEquals(3, job.missed().values().stream().mapToInt(Integer::intValue).sum());
+    assertEquals(night(1), Collections.min(job.missed().keySet()));
+    assertTrue(JobHealth.of(simulation.job("job")).isHealthy());
+    assertNull(simulation.job("job").healthRecord().dropped());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fireAllLosesNothing(Hold hold) {
+    job.set(JobSchema.MISFIRE_POLICY, Misfire.FIRE_ALL).put();
+    holdForFourNights(hold);
+    assertEquals(List.of(night(1), night(2), night(3), night(4)), job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void aLongOutageIsOneEventAndAShortOneNone() {
+    job.set(JobSchema.CRON_EXPRESSION, "* * * * *").put();
+    simulation.sleep(Duration.ofMinutes(30));
+    simulation.crash();
+    simulation.advance(Duration.ofSeconds(5));
+    job.work();
+    assertEquals(Map.of(), job.missed());
+    simulation.sleep(Duration.ofDays(2));
+    simulation.crash();
+    simulation.advance(Duration.ofSeconds(5));
+    job.work();
+    assertEquals(Map.of(Simulation.in(31 * 60), 2 * 24 * 60 - 1), job.missed());
+  }
+
+  @Test
+  void aMissThatCountsAsAFailureIsOneEvent() {
+    job.set(JobSchema.MISFIRE_POLICY, Misfire.SKIP).put();
+    holdForFourNights(Hold.OUTAGE);
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(night(1), 4), job.missed());
+  }
+
+  @Test
+  void waitingForAWorkerIsNoMisfire() {
+    job.set(JobSchema.MISFIRE_POLICY, Misfire.SKIP).put();
+    job.waitThrough(1);
+    assertEquals(List.of(night(1)), job.work());
+  }
+
+  @Test
+  void aTimeThatWasSkippedOnRequestIsNotReported() {
+    job.put();
+    job.waitThrough(1);
+    job.pause(null);
+    job.waitThrough(3);
+    job.resume(Misfire.SKIP);
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void aShortPauseKeepsAnExecutionThatWaitsForAWorker() {
+    job.put();
+    job.waitThrough(1);
+    job.pause(null);
+    assertEquals(List.of(), job.work());
+    assertEquals(new PauseService.Forecast(1, 0), job.forecast());
+    job.resume(null);
+    assertEquals(List.of(night(1)), job.work());
+  }
+
+  @Test
+  void theMaxAgeAppliesInAPause() {
+    job.set(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(30)).put();
+    job.pause(null);
+    job.waitThrough(1);
+    assertEquals(new PauseService.Forecast(0, 1), job.forecast());
+    job.resume(null);
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(night(1), 1), job.missed());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FIRE_LAST", "FIRE_ALL"})
+  void heldTimesOutlastANewSchedule(Misfire policy) {
+    job.set(JobSchema.MISFIRE_POLICY, policy).put();
+    job.pause(null);
+    job.waitThrough(2);
+    job.set(JobSchema.CRON_EXPRESSION, "0 1 * * *").put();
+    job.resume(null);
+    boolean keepsAll = policy == Misfire.FIRE_ALL;
+    assertEquals(keepsAll ? List.of(night(1), night(2)) : List.of(night(2)), job.work());
+    assertEquals(keepsAll ? Map.of() : Map.of(night(1), 1), job.missed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTriggerDuringAPauseStandsInForTheHeldTime(boolean wasWaiting) {
+    job.put();
+    job.waitThrough(wasWaiting ? 1 : 0);
+    job.pause(null);
+    job.waitThrough(1);
+    Instant triggered = job.trigger(null);
+    assertEquals(List.of(triggered), job.work());
+    assertEquals(new PauseService.Forecast(0, 1), job.forecast());
+    job.resume(null);
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void aTriggerThatFailsOrHasAPayloadStandsInForNothing() {
+    job.put();
+    job.pause(null);
+    job.waitThrough(1);
+    job.trigger(null);
+    job.report(job.take(), new LeaseReport.Fail("broken", true, null, null, null));
+    job.trigger("42");
+    GrantedLease running = job.take();
+    job.resume(null);
+    assertEquals(List.of(), job.work(), "the held time waits for the trigger");
+    job.report(running, LeaseFixture.COMPLETE);
+    assertEquals(List.of(night(1)), job.work());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void triggersAndAScheduledTimeAllRunInOrder(Misfire policy) {
+    job.set(JobSchema.MISFIRE_POLICY, policy).put();
+    simulation.sleep(Duration.between(simulation.now(), night(1).minusSeconds(20)));
+    List<Instant> expected = new ArrayList<>(List.of(job.trigger("1"), job.trigger("2")));
+    job.waitThrough(1);
+    expected.addAll(List.of(night(1), job.trigger(null), job.trigger(null)));
+    assertEquals(expected, job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void waitingTriggersDoNotCutTheRetriesOfAnEarlierOneShort() {
+    job.put();
+    Instant first = job.trigger("1");
+    Instant second = job.trigger("2");
+    for (int attempt = 1; attempt <= 7; attempt++) {
+      GrantedLease lease = job.take();
+      assertEquals(first, lease.due());
+      job.report(lease, LeaseFixture.FAIL);
+      simulation.sleep(Duration.ofMinutes(30));
+      simulation.advance(Duration.ofSeconds(1));
+    }
+    assertEquals(List.of(first, second), job.work());
+  }
+
+  @Test
+  void aPauseFromBeforeTheUpgradeStillSkips() {
+    simulation.format = LogFormat.VERSION_1_5;
+    job.put();
+    job.pause(null);
+    simulation.format = LogFormat.NEWEST;
+    job.waitThrough(2);
+    job.pause(null);
+    job.resume(null);
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void theOldestTimeRunsUnreportedDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_5;
+    job.put();
+    job.waitThrough(2);
+    job.trigger(null);
+    assertEquals(List.of(night(1)), job.work());
+    assertEquals(Map.of(), job.missed());
+  }
+
+  @Test
+  void aTriggerStandsInForNothingDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_5;
+    job.put();
+    job.pause(Misfire.FIRE_LAST);
+    job.waitThrough(1);
+    job.trigger(null);
+    job.work();
+    job.resume(null);
+    assertEquals(List.of(night(1)), job.work());
+  }
+}
