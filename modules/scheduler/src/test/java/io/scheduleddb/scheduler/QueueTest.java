@@ -11,6 +11,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -382,7 +383,8 @@ class QueueTest {
     advanceTo(15);
     simulation.apply(new JobCommand.CancelJob(new JobId("cancelled"), "no", List.of()));
     simulation.apply(new JobCommand.DeleteJob(new JobId("deleted")));
-    simulation.apply(new PauseCommand.PauseJob(new JobId("paused"), null, List.of()));
+    Pause skip = new Pause(Pause.OPEN, Misfire.SKIP);
+    simulation.apply(new PauseCommand.PauseJob(new JobId("paused"), null, List.of(), skip));
     assertEquals(new Load(1, 1, in(10)), load());
     advanceTo(60);
     assertEquals(List.of("first", "last"), delivered());
@@ -515,7 +517,7 @@ class QueueTest {
     simulation.settle();
     simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(15);
-    assertEquals(List.of(in(11).plusMillis(1)), simulation.arrivals("r"));
-    assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
+    assertEquals(List.of(in(11).plusMillis(1), in(12).plusMillis(3)), simulation.arrivals("r"));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("r"));
   }
 }

@@ -184,14 +184,14 @@ class RanUntilTest extends RanUntilFixture {
 
   @Test
   void aTimedPauseEndsAsItDidInTheOldCluster() {
-    cluster.apply(JobSamples.every("r", MINUTE, in(0)));
+    cluster.apply(JobSamples.every("r", MINUTE, in(0), JobSamples.RECURRING, Bounds.NONE));
     cluster.apply(JobSamples.once("once", in(30)));
     for (String id : List.of("r", "once")) {
       cluster.apply(
           new PauseCommand.PauseJob(new JobId(id), null, List.of(), new Pause(in(130), null)));
     }
     restore(200, 245);
-    expect("r", MISSED, MISSED, UNKNOWN, COMPLETED);
+    expect("r", MISSED, UNKNOWN, UNKNOWN, COMPLETED);
     expect("once", UNKNOWN);
   }
 

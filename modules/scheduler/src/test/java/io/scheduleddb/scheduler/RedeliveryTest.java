@@ -252,7 +252,7 @@ class RedeliveryTest {
   /// The redelivery gets a 410 while the execution of the new schedule waits for its second
   /// attempt.
   @Test
-  void aPauseByTheReceiverKeepsStartedExecutions() {
+  void aPauseByTheReceiverHoldsStartedExecutions() {
     simulation.apply(JobSamples.once("a", in(1)));
     advance(5);
     simulation.receiver =
@@ -267,6 +267,9 @@ class RedeliveryTest {
     advance(5);
     status = 200;
     advance(10);
+    assertEquals(JobStatus.PAUSED, simulation.job("a").status());
+    simulation.resume("a");
+    advance(1);
     assertEquals(List.of(Outcome.FAILED, Outcome.COMPLETED), simulation.outcomes("a"));
   }
 

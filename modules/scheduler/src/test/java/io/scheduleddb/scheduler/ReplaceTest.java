@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -393,7 +394,8 @@ class ReplaceTest {
   @Test
   void aPausedJobStaysPausedAndResumesByItsNewSchedule() {
     every(10, Misfire.FIRE_LAST);
-    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), "wait", List.of()));
+    Pause skip = new Pause(Pause.OPEN, Misfire.SKIP);
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), "wait", List.of(), skip));
     Job after = replace(7, 0);
     assertEquals(JobStatus.PAUSED, after.status());
     assertEquals("wait", after.reason());

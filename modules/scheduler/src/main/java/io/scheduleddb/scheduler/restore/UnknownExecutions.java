@@ -145,8 +145,8 @@ final class UnknownExecutions {
           dueTimes.after(job, entry.due(), 0));
     }
     Policies.Misfire paused =
-        advances && entry.cause().equals(SlotEntry.Cause.SCHEDULE)
-            ? job.missedAt(entry.due())
+        advances && entry.cause().equals(SlotEntry.Cause.SCHEDULE) && job.wasPausedAt(entry.due())
+            ? job.pausePolicy()
             : null;
     if (paused != null
         && new MisfireRules(dueTimes).afterPause(entry, job, paused)

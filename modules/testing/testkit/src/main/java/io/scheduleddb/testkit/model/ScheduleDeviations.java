@@ -122,6 +122,11 @@ public final class ScheduleDeviations {
     return triggered.containsKey(due);
   }
 
+  /// Returns whether a triggered execution has a later scheduled time.
+  public boolean isTriggeredAfter(Instant due) {
+    return triggered.keySet().stream().anyMatch(due::isBefore);
+  }
+
   /// Returns the overlap policy of a triggered execution, or `usual` if it wasn't triggered.
   public Overlap overlap(Instant due, Overlap usual) {
     return triggered.getOrDefault(due, usual);

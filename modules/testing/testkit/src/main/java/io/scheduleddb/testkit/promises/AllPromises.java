@@ -26,6 +26,7 @@ final class AllPromises {
         new RatesHold(),
         new QueueOrderHolds(),
         new OverlapsByPolicyOnly(),
+        new OnlyPoliciesDropWork(),
         new OneTimeExecutionsNeverOverlap(),
         new NothingExcludedStarts(),
         new RetriesStartOnRequest(),

@@ -78,7 +78,8 @@ final class AtLeastOnce extends Promise {
       case MISSED ->
           policies.misfire() != Misfire.FIRE_ALL
               || policies.misfireMaxAge() != null
-              || StoredReason.DUE_DURING_PAUSE.text().equals(execution.reason());
+              || StoredReason.of(execution.reason()) == StoredReason.DUE_DURING_PAUSE
+              || StoredReason.of(execution.reason()) == StoredReason.TRIGGERED_INSTEAD;
       case SKIPPED ->
           (mayBeSkipped(history.deviations().overlap(due, policies.overlap()))
                   || wasPausedWhileWaiting(execution, history)

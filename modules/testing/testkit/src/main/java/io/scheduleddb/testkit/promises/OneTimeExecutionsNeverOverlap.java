@@ -22,8 +22,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The executions of a one-time job run one after another. Under the overlap policies `queue` and
-/// `replace`, a leader doesn't start a call until the job's previous call has ended, unless a
+/// The executions of a one-time job run one after another. Under every overlap policy but
+/// `allow`, a leader doesn't start a call until the job's previous call has ended, unless a
 /// trigger specified `allow`. Under every policy, an execution is skipped only if its trigger
 /// specified `skip`, and an execution never becomes a misfire just because it waited for another
 /// one.
@@ -45,7 +45,7 @@ final class OneTimeExecutionsNeverOverlap extends Promise {
   void arrived(SeenCall call, JobHistory history) {
     Overlap policy = history.spec().policies().overlap();
     if (history.recurring()
-        || (policy != Overlap.QUEUE && policy != Overlap.REPLACE)
+        || policy == Overlap.ALLOW
         || isRequested(Overlap.ALLOW, call.due(), history)) {
       return;
     }

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.ExecutionCommand;
@@ -27,11 +28,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Executions that fall within a pause are delivered or missed according to the requested misfire
-/// policy, and a job whose pause has an end time is resumed at that time. The pause covers no later
-/// time, even if an outage delays the resume.
+/// policy, or else the job's own, and a job whose pause has an end time is resumed at that time. The
+/// pause covers no later time, even if an outage delays the resume.
 final class PausesFollowPolicies extends Promise {
   /// Text that appears in the reason of an execution that expired while waiting in its queue.
   private static final String WAITED = "after waiting for";
+
+  /// A time that is this late at the resume is a misfire by every clock.
+  private static final Duration MISFIRE = Duration.ofSeconds(12);
 
   private final Map<Long, Pause> requestedPauses = new HashMap<>();
   private final Map<Long, Ended> ended = new HashMap<>();
@@ -42,7 +46,9 @@ final class PausesFollowPolicies extends Promise {
   /// A finished pause that covered the due times from `from` to `until`. The checker doesn't track
   /// a pause that ends while an execution is in flight, because that execution then determines how
   /// the job continues.
-  private record Ended(Instant from, Instant until, Misfire misfire) {
+  ///
+  /// @param misfire null if the job's own policies apply
+  private record Ended(Instant from, Instant until, @Nullable Misfire misfire) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && !due.isAfter(until);
     }
@@ -66,7 +72,12 @@ final class PausesFollowPolicies extends Promise {
     }
     if (logged.command() instanceof PauseCommand.PauseJob pause) {
       ended.remove(job.number());
-      requestedPauses.put(job.number(), pause.pause());
+      Pause requested = Objects.requireNonNullElse(pause.pause(), new Pause(Pause.OPEN, null));
+      // A repeated pause keeps the policy of the first.
+      requestedPauses.merge(
+          job.number(),
+          requested,
+          (first, again) -> again.misfire() == null ? first.until(again.until()) : again);
     } else if (logged.command() instanceof PauseCommand.EndPause end
         && job.status() != JobStatus.PAUSED) {
       end(end, job, logged.time());
@@ -91,9 +102,7 @@ final class PausesFollowPolicies extends Promise {
         // A repeated resume command changes nothing, but can have the same timestamp as the command
         // that did end the pause.
         && job.pause().until().equals(until)) {
-      Misfire standard = job.spec().schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
-      Misfire misfire =
-          end.misfire() != null ? end.misfire() : Objects.requireNonNullElse(before, standard);
+      Misfire misfire = end.misfire() != null ? end.misfire() : before;
       Ended known = ended.get(job.number());
       if (known == null || !known.until.equals(until)) {
         // If `until` is unchanged, an earlier command in the same log entry ended the pause.
@@ -104,6 +113,9 @@ final class PausesFollowPolicies extends Promise {
 
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
+    if (job.status() != JobStatus.PAUSED) {
+      requestedPauses.remove(job.number());
+    }
     Ended pause = ended.get(job.number());
     if (pause == null) {
       return;
@@ -147,14 +159,23 @@ final class PausesFollowPolicies extends Promise {
     if (missed && PauseExpiry.explains(reason, age, history.spec())) {
       return true;
     }
+    if (StoredReason.of(reason) == StoredReason.TRIGGERED_INSTEAD) {
+      return Objects.requireNonNullElse(pause.misfire, history.spec().policies().misfire())
+              == Misfire.FIRE_LAST
+          && history.deviations().isTriggeredAfter(execution.due());
+    }
+    Misfire misfire = pause.misfire;
+    if (misfire == null) {
+      return followsJob(pause, execution, age, history);
+    }
     boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
     if (missed && last && history.recurring() && history.mayWait()) {
       // The job has already advanced past this execution, so the execution may have been missed
       // because it expired in its queue.
-      return pause.misfire == Misfire.SKIP
+      return misfire == Misfire.SKIP
           || !StoredReason.DUE_DURING_PAUSE.text().equals(execution.reason());
     }
-    return switch (pause.misfire) {
+    return switch (misfire) {
       case FIRE_ALL -> !missed;
       case SKIP -> missed;
       case FIRE_LAST -> {
@@ -163,6 +184,27 @@ final class PausesFollowPolicies extends Promise {
         yield missed ? !later.isEmpty() : later.stream().allMatch(history::mayBeExcluded);
       }
     };
+  }
+
+  /// Applies the rules of an outage, in which a time that is only a little late is no misfire.
+  private static boolean followsJob(
+      Ended pause, Execution execution, Duration age, JobHistory history) {
+    Policies policies = history.spec().policies();
+    Instant due = execution.due();
+    if (execution.outcome() == Outcome.MISSED) {
+      return policies.misfire() == Misfire.SKIP
+          || (policies.misfireMaxAge() != null && age.compareTo(policies.misfireMaxAge()) >= 0)
+          || (policies.misfire() == Misfire.FIRE_LAST
+              && !history.dues().between(due.plusMillis(1), due.plus(age).plusSeconds(1)).isEmpty());
+    }
+    return !due.plus(MISFIRE).isBefore(pause.until)
+        || switch (policies.misfire()) {
+          case FIRE_ALL -> true;
+          case SKIP -> false;
+          case FIRE_LAST ->
+              history.dues().between(due.plusMillis(1), pause.until).stream()
+                  .allMatch(history::mayBeExcluded);
+        };
   }
 
   @Override
