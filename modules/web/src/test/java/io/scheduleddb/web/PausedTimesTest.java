@@ -148,6 +148,20 @@ final class PausedTimesTest extends HealthFixture {
   }
 
   @Test
+  void aResumeCanSkipAOneTimeJobThatWasWaiting() {
+    create("a", "'delay':'0s'" + WORKER);
+    minutes(1);
+    post("/jobs/a/pause", "");
+
+    assertEquals(new Times(1, 0), post("/jobs/a/resume?dry_run=true", ""));
+    assertEquals(new Times(0, 1), post("/jobs/a/resume", "{'misfire_policy':'skip'}"));
+    minutes(1);
+    work();
+
+    assertEquals(new Times(0, 1), history("a"));
+  }
+
+  @Test
   void theRunsOfADependentJobAreHeld() {
     create("export", HOURLY + WEBHOOK);
     create("upload", "'after':['export']" + WEBHOOK);

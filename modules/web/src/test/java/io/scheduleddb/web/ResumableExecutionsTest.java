@@ -281,7 +281,7 @@ final class ResumableExecutionsTest {
   void aBulkRetryKeepsASleepWhileAnotherExecutionRunsItsRetry() {
     JsonObject sleeping = start("");
     worker.report(200, sleeping, "suspend", "{'name':'s','delay':'30d'}");
-    worker.send(202, "POST", "/jobs/p.1/trigger", "");
+    worker.send(202, "POST", "/jobs/p.1/trigger", "{'overlap_policy':'allow'}");
     worker.advance(1);
     worker.report(200, take(), "fail", "");
     worker.advance(3);
