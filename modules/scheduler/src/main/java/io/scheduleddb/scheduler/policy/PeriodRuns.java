@@ -124,6 +124,21 @@ public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
     return due -> edit != null && cadence != null && isDone(due, edit, all, cadence);
   }
 
+  /// Returns from when on a history that begins at `oldest` shows all runs of a time's period. An
+  /// earlier schedule may have run in the period that contains `oldest`, but before it.
+  public Instant knownFrom(Instant oldest) {
+    ScheduleEdit edit = job.spec().edit();
+    SchedulePeriods all = new SchedulePeriods(dueTimes, job.spec().withEdit(null));
+    Cadence cadence = edit == null ? null : all.cadence(edit.at());
+    if (edit == null || cadence == null) {
+      return oldest;
+    }
+    LocalDate date = all.date(oldest);
+    return edit.at().isBefore(all.startOf(cadence.start(date)))
+        ? oldest
+        : all.startOf(cadence.end(date));
+  }
+
   private boolean isDone(Instant due, ScheduleEdit edit, SchedulePeriods all, Cadence cadence) {
     boolean isLeftOut = edit.begins() != null && !dueTimes.isDue(job.spec(), due);
     if ((due.isAfter(edit.at()) && !isLeftOut) || reader.outcome(job.number(), due) != null) {

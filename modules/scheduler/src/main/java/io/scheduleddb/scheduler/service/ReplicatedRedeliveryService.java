@@ -268,13 +268,17 @@ public record ReplicatedRedeliveryService(
   private Span requireHistory(Span span) {
     Job job = span.job;
     Duration margin = Collections.min(List.of(EXPIRY_MARGIN, retention.dividedBy(2)));
-    Instant oldest = clock.instant().minus(retention).plus(margin);
-    if (!job.createdAt().isBefore(oldest)) {
+    Instant kept = clock.instant().minus(retention).plus(margin);
+    if (!job.createdAt().isBefore(kept)) {
       return span;
     }
+    PeriodRuns runs = new PeriodRuns(dueTimes, commandClient.reader(), job);
+    Instant oldest = runs.knownFrom(kept);
+    Predicate<Instant> isDoneAtAnotherTime = runs.doneAtAnotherTime();
     Set<Instant> completed = new HashSet<>();
     for (Instant due : span.times.stream().takeWhile(oldest::isAfter).toList()) {
-      if (commandClient.reader().outcome(job.number(), due) == Outcome.COMPLETED) {
+      if (commandClient.reader().outcome(job.number(), due) == Outcome.COMPLETED
+          || (due.isAfter(kept) && isDoneAtAnotherTime.test(due))) {
         completed.add(due);
       } else if (isUnknown(job, due)) {
         throw new ProblemException(
