@@ -4114,7 +4114,6 @@ components:
         sleep_ended: {type: boolean, description: 'Present and true in the response to a retry that ends sleeps instead of starting a retry'}
         catch_up_times: {type: integer, format: int32, description: 'Only in the response to a resume, or to a pause with `until`: how many held scheduled times run at the resume, counted up to 1,000. Omitted if there are none'}
         dropped_times: {type: integer, format: int32, description: 'Only in the response to a pause or resume: how many scheduled times it drops, counted up to 1,000. Omitted if there are none'}
-        dry_run: {type: boolean, description: Present and true in the response to the dry run of a resume}
         child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         health: {$ref: '#/components/schemas/JobHealth'}

@@ -50,6 +50,7 @@ class OverdueAfterTest extends HealthFixture {
     minutes(2);
     expect("overdue a");
     hours(48);
+    expect("missed a", "missed b", "missed a", "missed b");
     work();
     expect("recovered a");
   }

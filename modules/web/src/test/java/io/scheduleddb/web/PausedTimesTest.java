@@ -123,9 +123,7 @@ final class PausedTimesTest extends HealthFixture {
 
     JsonObject preview = http.send(200, "POST", "/jobs/a/resume?dry_run=true", "");
 
-    assertEquals(
-        "true 'paused' 1 1",
-        at(preview, "/dry_run", "/status", "/catch_up_times", "/dropped_times"));
+    assertEquals("'paused' 1 1", at(preview, "/status", "/catch_up_times", "/dropped_times"));
     assertEquals(before, http.get("/jobs/a"));
   }
 

@@ -17,6 +17,14 @@ class StalledScheduleTest extends HealthFixture {
   private static final String RETRIES =
       ",'retry':{'max_attempts':30,'max_backoff':'12h','until_next_execution':true}";
 
+  /// Leaves out the reports of dropped times, which a stalled schedule sends too.
+  @Override
+  List<JsonObject> received() {
+    return super.received().stream()
+        .filter(body -> !body.getString("event", "").equals("missed"))
+        .toList();
+  }
+
   @Test
   void aMissingWorkerIsReportedOnceAfterAnHour() {
     create("a", NIGHTLY + WORKER + RULE);

@@ -66,16 +66,13 @@ public final class JobControlEndpoints {
             : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
     JobPauser pauser = new JobPauser(parts, form.misfire, form.reason);
     Job job = pauser.pause(exchange.id(), until, form.holdsRetries, exchange.ifMatch());
-    return response(parts.scheduling(), job, pauser, false);
+    return response(parts.scheduling(), job, pauser);
   }
 
-  private static ApiResponse response(JobService jobs, Job job, JobPauser pauser, boolean isDryRun) {
+  private static ApiResponse response(JobService jobs, Job job, JobPauser pauser) {
     JsonBuffer out = new JsonBuffer().open('{');
     JobWriter.writeFields(job, jobs.outlook(job, 0), jobs.health(job), jobs.pendingRetry(job), out);
     pauser.write(out);
-    if (isDryRun) {
-      out.name("dry_run").bool(true);
-    }
     return ApiResponse.ok(out.close('}'))
         .with(JobWriteEndpoints.etag(job))
         .warning(pauser.warnings());
@@ -85,9 +82,8 @@ public final class JobControlEndpoints {
     ControlForm form = ControlForm.read(exchange.content().text(), "misfire_policy", "reason");
     JobService jobs = exchange.parts().scheduling();
     JobPauser pauser = new JobPauser(exchange.parts(), form.misfire, form.reason);
-    boolean isDryRun = exchange.query().bool("dry_run");
     Job job;
-    if (isDryRun) {
+    if (exchange.query().bool("dry_run")) {
       job = jobs.job(exchange.id(), Consistency.LINEARIZABLE);
       String mismatch = exchange.ifMatch().rejectionReason(job.id(), job);
       if (mismatch != null) {
@@ -97,8 +93,7 @@ public final class JobControlEndpoints {
     } else {
       job = pauser.resume(exchange.id(), null, exchange.ifMatch());
     }
-    return response(jobs, job, pauser, isDryRun)
-        .warning(PauseWarnings.of(exchange, job));
+    return response(jobs, job, pauser).warning(PauseWarnings.of(exchange, job));
   }
 
   public static ApiResponse acknowledge(ApiRequest exchange) {
