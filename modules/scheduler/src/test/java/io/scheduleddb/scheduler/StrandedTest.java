@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -111,13 +112,15 @@ class StrandedTest {
   }
 
   @Test
-  void thePauseSkipsAWaitingExecution() {
+  void thePauseHoldsAWaitingExecution() {
     simulation.receiver = _ -> null;
     minutely("job", policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE));
     simulation.advance(Duration.ofSeconds(100));
     MovingZone.forget();
     simulation.advance(Duration.ofSeconds(60));
-    assertEquals(List.of(Outcome.SKIPPED), simulation.outcomes("job"));
+    assertEquals(List.of(), simulation.outcomes("job"));
+    assertEquals(
+        HELD, simulation.store().reader().entries(simulation.job("job").number()).getLast().state());
     assertEquals(JobStatus.PAUSED, simulation.job("job").status());
   }
 

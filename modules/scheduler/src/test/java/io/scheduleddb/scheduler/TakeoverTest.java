@@ -225,7 +225,7 @@ class TakeoverTest {
   }
 
   private static void resume(SimulatedCluster cluster, int due) {
-    apply(cluster, new PauseCommand.EndPause(new JobId("job" + due), null, null, null));
+    apply(cluster, new PauseCommand.EndPause(new JobId("job" + due), null, Misfire.SKIP, null));
   }
 
   private static Command replacement(JobCommand.CreateJob job) {

@@ -79,7 +79,7 @@ public final class NotificationLog {
   public SentNotification arrive(CallSender.Delivery call, int status) {
     SentNotification sent =
         Objects.requireNonNull(byKey.get(new Key(call.job(), call.due())), call.executionId());
-    sent.arrive(SeenNotification.of(call), status);
+    sent.arrive(call, status);
     return sent;
   }
 

@@ -55,6 +55,14 @@ public record SeenNotification(
         : pagerDutyEvent(delivery, Json.object(body));
   }
 
+  /// Returns whether a call reports dropped times, which belong to no failure streak.
+  static boolean reportsDroppedTimes(Delivery delivery) {
+    String body = Objects.requireNonNullElse(delivery.target().payload(), "");
+    return body.startsWith("[")
+        ? body.contains("ScheduledDbJobMissed")
+        : of(delivery).event.equals("missed") && !body.contains("\"consecutive_failures\"");
+  }
+
   /// Returns whether it reports a recovery or resolves an alert.
   public boolean isRecovery() {
     return event.equals("recovered");

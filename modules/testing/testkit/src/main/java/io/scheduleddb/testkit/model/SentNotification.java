@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.model;
 
+import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationDestination;
@@ -15,6 +16,7 @@ public final class SentNotification {
   private final long firstIndex;
   private long finishedIndex = Long.MAX_VALUE;
   private @Nullable SeenNotification seen;
+  private boolean reportsDroppedTimes;
   private boolean accepted;
   private boolean rejected;
   private boolean redelivered;
@@ -26,8 +28,9 @@ public final class SentNotification {
     this.firstIndex = firstIndex;
   }
 
-  void arrive(SeenNotification notification, int status) {
-    seen = notification;
+  void arrive(CallSender.Delivery call, int status) {
+    seen = SeenNotification.of(call);
+    reportsDroppedTimes = SeenNotification.reportsDroppedTimes(call);
     accepted |= status / 100 == 2;
     rejected |= status == 404 || status == 410;
   }
@@ -52,6 +55,11 @@ public final class SentNotification {
   /// Returns whether it has one of these events.
   public boolean is(String... events) {
     return List.of(events).contains(seen().event());
+  }
+
+  /// Returns whether it is the event `missed` of a job that hasn't failed.
+  public boolean reportsDroppedTimes() {
+    return reportsDroppedTimes;
   }
 
   /// Returns whether it stands for something that was queued within a range of the log, inclusive.

@@ -15,7 +15,10 @@ final class AlertsStayInOrder extends Promise {
   @Override
   void notified(SentNotification notification) {
     SeenNotification seen = notification.seen();
-    if (seen.destination().format().opensAlerts() && seen.job() != null) {
+    // Dropped times have an alert of their own.
+    if (seen.destination().format().opensAlerts()
+        && seen.job() != null
+        && !notification.reportsDroppedTimes()) {
       long index = notification.place().index();
       long newest = newestIndexByJob.merge(notification.place().job(), index, Math::max);
       check(

@@ -133,7 +133,9 @@ final class StreaksAreReported extends Promise {
       if (all != null) {
         all.getLast().mayAlarm = mayAlarm(history);
         List<SentNotification> sent =
-            notifications.stream().filter(each -> each.mayReport(history, true)).toList();
+            notifications.stream()
+                .filter(each -> each.mayReport(history, true) && !each.reportsDroppedTimes())
+                .toList();
         checkNoneInvented(all, sent, history);
         checkAlertIsResolved(sent, history);
         // Deleting a job drops its pending notifications.
