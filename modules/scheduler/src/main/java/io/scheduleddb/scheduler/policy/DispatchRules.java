@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
@@ -320,6 +321,16 @@ public final class DispatchRules {
         && !calls.isInFlight(job.id(), entry.due())) {
       // Runs that were unblocked out of order can be in the queue together.
       return new DispatchDecision.Wait();
+    }
+    if (entry.cause().origin() == Origin.SCHEDULED
+        && job.spec().schedule().recurring()
+        && job.spec().policies().overlap() != Overlap.ALLOW
+        && !calls.isInFlight(job.id(), entry.due())) {
+      // A trigger during a pause can be in the queue with a held time, and start first.
+      DispatchDecision turn = overlaps.afterLater(entry, job, now);
+      if (!(turn instanceof DispatchDecision.Deliver)) {
+        return turn;
+      }
     }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
     boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isBacklog(late);
