@@ -153,8 +153,17 @@ public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
             .toList();
     ScheduleEdit.Run run = edit.lastRun();
     return others.isEmpty()
-        ? isLeftOut && run != null && !cadence.start(origin).isBefore(cadence.start(run.date()))
+        ? isLeftOut
+            && run != null
+            && !cadence.start(origin).isBefore(cadence.start(run.date()))
+            && !wasDropped(run, all)
         : others.stream().anyMatch(outcome -> outcome == null || outcome == Outcome.COMPLETED);
+  }
+
+  /// Returns whether a run that an edit counted on, because it was waiting, never started.
+  private boolean wasDropped(ScheduleEdit.Run run, SchedulePeriods all) {
+    return history(all.startOf(run.date()).minusMillis(1), all.startOf(run.date().plusDays(1)))
+        .anyMatch(each -> each.origin() == Origin.SCHEDULED && !hasRun(each));
   }
 
   /// Returns the outcomes of the runs in a range of days, with null for an open one.
