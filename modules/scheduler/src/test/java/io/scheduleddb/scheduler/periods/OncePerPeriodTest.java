@@ -10,7 +10,9 @@ import io.scheduleddb.scheduler.periods.Oracle.Verdict;
 import io.scheduleddb.scheduler.periods.Scenario.Backfill;
 import io.scheduleddb.scheduler.periods.Scenario.Edit;
 import io.scheduleddb.scheduler.periods.Scenario.Event;
+import io.scheduleddb.scheduler.periods.Scenario.Hold;
 import io.scheduleddb.scheduler.periods.Scenario.HoldKind;
+import io.scheduleddb.scheduler.periods.Scenario.Trigger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,14 +71,39 @@ class OncePerPeriodTest {
   @Test
   void aBackfillDoesNotRepeatAnExpiredSuccessOfAnEarlierSchedule() {
     // The history begins at 09:00 on January 30, between that day's old and new times.
-    Instant now = Instant.parse("2027-03-01T09:00:30Z");
-    List<Event> events =
-        List.of(
-            new Edit(now, new Cron(Cadence.NIGHTLY, Duration.ofHours(19))),
-            new Backfill(now.plusSeconds(60), Duration.ofDays(40), false));
-    Cron mornings = new Cron(Cadence.NIGHTLY, Duration.ofHours(8));
-    Scenario scenario = new Scenario(mornings, false, false, events, now.plus(Duration.ofDays(2)));
+    assertKept(
+        new Edit(at("03-01T09:00"), nightlyAt(19)),
+        new Backfill(at("03-01T09:01"), Duration.ofDays(40), false));
+  }
 
+  @Test
+  void aBackfillRunsATimeThatWasHeldDuringAnEditAndThenSkipped() {
+    assertKept(
+        new Hold(HoldKind.RESUME_WITH_SKIP, at("01-02T07:00"), at("01-02T16:00")),
+        new Edit(at("01-02T15:00"), nightlyAt(9)),
+        new Backfill(at("01-04T12:00"), Duration.ofDays(3), false));
+  }
+
+  @Test
+  void aHeldTimeAndATriggerLeaveAPausedQueueOneAtATime() {
+    assertKept(
+        new Hold(HoldKind.PAUSE, at("01-02T06:00"), at("01-02T10:00")),
+        new Hold(HoldKind.QUEUE_PAUSE, at("01-02T07:00"), at("01-02T12:00")),
+        new Trigger(at("01-02T09:00"), true));
+  }
+
+  private static Instant at(String time) {
+    return Instant.parse("2027-" + time + ":30Z");
+  }
+
+  private static Cron nightlyAt(int hour) {
+    return new Cron(Cadence.NIGHTLY, Duration.ofHours(hour));
+  }
+
+  /// Plays the events for a webhook that is due at 08:00.
+  private static void assertKept(Event... events) {
+    Instant end = events[events.length - 1].at().plus(Duration.ofDays(3));
+    Scenario scenario = new Scenario(nightlyAt(8), false, false, List.of(events), end);
     assertTrue(violations(scenario).isEmpty(), () -> describe(scenario));
   }
 

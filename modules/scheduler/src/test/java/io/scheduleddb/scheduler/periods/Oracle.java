@@ -204,13 +204,17 @@ final class Oracle {
     }
   }
 
-  /// Returns whether the schedule may still run a period, or a trigger has stood in for it.
+  /// Returns whether a period is still left to the schedule, or a trigger has stood in for it. The
+  /// times that a pause holds are all left to its resume.
   private boolean isTakenCareOf(Period period, Instant at) {
     return !period.isLeftOut()
         && period.times().stream()
             .anyMatch(time ->
                 time.isAfter(at)
                     || excuses.isWaiting(time, at)
+                    || journal
+                        .holds(HoldKind::pausesJob)
+                        .anyMatch(pause -> pause.covers(time) && !pause.until().isBefore(at))
                     || excuses.triggerStoodIn(time, at));
   }
 

@@ -32,7 +32,7 @@ final class Periods {
 
   Optional<Period> of(Instant time) {
     return Optional.ofNullable(byTime.get(time))
-        .or(() -> all.reversed().stream().filter(period -> period.spans(time)).findFirst());
+        .or(() -> all.stream().filter(period -> period.spans(time)).findFirst());
   }
 
   /// Returns the first time of the next period that was due.
