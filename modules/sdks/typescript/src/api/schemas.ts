@@ -79,7 +79,10 @@ export interface Notification {
   labels?: Record<string, string>;
   /** The related page of the dashboard, if `PUBLIC_URL` is set */
   link?: string;
-  /** In a `digest`: the number of notifications that it combines, or of overdue executions */
+  /**
+   * For `missed`: the number of scheduled times, of which `scheduled_at` is the oldest. In a `digest`: the number of
+   * notifications that it combines, or of overdue executions
+   */
   count?: number;
   /** In a `digest`: the time of the first notification, or the scheduled time of the oldest overdue execution */
   from?: string;
@@ -270,8 +273,8 @@ export interface JobRequest {
   dst_gap?: 'run_after' | 'skip';
   /**
    * Whether a cron expression or calendar interval runs once (the first time) or twice for a local time that a daylight
-   * saving time transition repeats. The default is `once`, or `twice` for a `unix` expression whose hour field begins
-   * with `*`
+   * saving time transition repeats. The default is `once`, or `twice` for a cron expression whose hour field begins
+   * with `*` or `0/`
    */
   dst_overlap?: 'once' | 'twice';
   /** The earliest time for which an execution is scheduled */
@@ -290,22 +293,23 @@ export interface JobRequest {
    */
   exclude_policy?: 'skip' | 'next_day' | 'previous_day';
   /**
-   * Which overdue executions are delivered after an outage: all, only the newest, or none. The default is `fire_last`
-   * for a recurring job, and `fire_all` for a one-time job and with `after`
+   * Which overdue executions are delivered after an outage or a pause: all, only the newest, or none. With `fire_all`,
+   * `overlap_policy` skips none of the job's own times. The default is `fire_last` for a recurring job, and `fire_all`
+   * for a one-time job and with `after`
    */
   misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
   /** Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years */
   misfire_max_age?: string;
   /**
-   * What happens when an execution is due or triggered while an earlier one is still open. `skip`: it is skipped.
-   * `allow`: both run. `queue`: one execution waits, and any more are skipped. `replace`: the earlier one ends as
-   * `cancelled`; its call is aborted, but may already have reached the receiver. A one-time job never skips: `skip`
-   * acts like `allow`, and with `queue`, all executions wait. Default: `skip`
+   * What happens when a scheduled time is due while an earlier one is still open. `skip`: it is skipped. `allow`: both
+   * run. `queue`: one execution waits, and any more are skipped. `replace`: the earlier one ends as `cancelled`; its
+   * call is aborted, but may already have reached the receiver. With `skip` or `queue`, triggers and the executions of
+   * a one-time job all wait. Default: `skip`
    */
   overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
   /**
    * Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other.
-   * The default is `wait`, or `skip` if `overlap_policy` is set
+   * The default is `wait`
    */
   triggered_runs?: 'wait' | 'skip';
   /**
@@ -394,7 +398,7 @@ export interface JobRequest {
   handler?: string;
   /**
    * What happens to scheduled executions while no worker offers the `handler`. `wait`, the default: they wait.
-   * `misfire`: `misfire_policy` applies, as after an outage. A busy worker isn't absent
+   * `misfire`: `misfire_policy: skip` drops them, as after an outage. A busy worker isn't absent
    */
   worker_absence?: 'wait' | 'misfire';
   /**
@@ -529,6 +533,11 @@ export interface Job {
   /** Present and true in the response to a retry that ends sleeps instead of starting a retry */
   sleep_ended?: boolean;
   /**
+   * Only in the response to a resume, or to a pause with `until`: how many held scheduled times run at the resume,
+   * counted up to 1,000. Omitted if there are none
+   */
+  catch_up_times?: number;
+  /**
    * Only in the response to a pause or resume: how many scheduled times it drops, counted up to 1,000. Omitted if there
    * are none
    */
@@ -621,6 +630,8 @@ export interface BulkRequest {
   queue?: string;
   /** With `pause`: whether retries wait for the resume too, as for a single job */
   hold_retries?: boolean;
+  /** With `pause` or `resume`: how to handle scheduled times during the pause, as for a single job */
+  misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
   /** The jobs to change. Can't be combined with a filter, `cursor` or `limit` */
   ids?: string[];
 }
@@ -641,6 +652,8 @@ export interface BulkResult {
   affected?: Affected;
   /** In a dry run: how many of the jobs in `done` are sleeping. Omitted if there are none */
   sleeping?: number;
+  /** How many held scheduled times a resume runs, counted up to 1,000. Omitted if there are none */
+  catch_up_times?: number;
   /**
    * How many scheduled times a pause or resume drops, counted up to 1,000. Omitted if there are none, and in the dry
    * run of a pause
@@ -683,10 +696,7 @@ export interface PauseRequest {
   until?: string | number;
   /** As for `/resume`, which can override it */
   misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
-  /**
-   * Whether the retries of open executions wait for the resume too. By default they continue, and the response warns if
-   * one is pending
-   */
+  /** Whether the retries of open executions wait for the resume too. The default is `true` */
   hold_retries?: boolean;
   reason?: string;
 }
@@ -694,7 +704,7 @@ export interface PauseRequest {
 export interface ResumeRequest {
   /**
    * How to handle scheduled times during the pause: deliver all, deliver the newest, or record all as missed. Defaults
-   * to the policy of the pause request, and otherwise to `skip`, or `fire_all` for a one-time job
+   * to the policy of the pause request, and otherwise to the job's. A recurring job that was created paused skips them
    */
   misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
   reason?: string;
@@ -703,15 +713,13 @@ export interface ResumeRequest {
 export interface TriggerRequest {
   /** Replaces the job's payload for this execution, including its retries and redeliveries */
   payload?: unknown;
-  /** Overrides the job's policy for this execution */
+  /** What happens if another execution is open. By default it waits, unless the job has `allow` or `replace` */
   overlap_policy?: 'skip' | 'allow' | 'queue' | 'replace';
   /** Stored with the execution */
   reason?: string;
 }
 
 export interface Placed {
-  /** Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well */
-  retry_pending?: boolean;
   job_id: string;
   /** Omitted in the default namespace */
   namespace?: string;
@@ -1500,6 +1508,10 @@ export interface RetryPolicy {
 export interface DueInstant {
   scheduled_at: string;
   local_time: string;
+  /**
+   * Why an edit of the schedule has left out the time before this one. Only in the response to a change or its dry run
+   */
+  reason?: string;
 }
 
 /** Whether the work of a recurring or manual job is being done. One-time and finished jobs have no health */

@@ -3726,7 +3726,7 @@ components:
           description: |
             Whether a cron expression or calendar interval runs once (the first time) or twice for a
             local time that a daylight saving time transition repeats. The default is `once`, or
-            `twice` for a `unix` expression whose hour field begins with `*`
+            `twice` for a cron expression whose hour field begins with `*` or `0/`
         start_date: {type: string, format: date-time, description: 'The earliest time for which an execution is scheduled'}
         last_date:
           type: string
@@ -3742,20 +3742,20 @@ components:
           type: string
           enum: [fire_all, fire_last, skip]
           description: |
-            Which overdue executions are delivered after an outage: all, only the newest, or none.
-            The default is `fire_last` for a recurring job, and `fire_all` for a one-time job and
-            with `after`
+            Which overdue executions are delivered after an outage or a pause: all, only the newest,
+            or none. With `fire_all`, `overlap_policy` skips none of the job's own times. The default
+            is `fire_last` for a recurring job, and `fire_all` for a one-time job and with `after`
         misfire_max_age: {type: string, description: 'Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years'}
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
           description: |
-            What happens when an execution is due or triggered while an earlier one is still open.
-            `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
-            skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
-            already have reached the receiver. A one-time job never skips: `skip` acts like `allow`,
-            and with `queue`, all executions wait. Default: `skip`
-        triggered_runs: {type: string, enum: [wait, skip], description: 'Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other. The default is `wait`, or `skip` if `overlap_policy` is set'}
+            What happens when a scheduled time is due while an earlier one is still open. `skip`: it
+            is skipped. `allow`: both run. `queue`: one execution waits, and any more are skipped.
+            `replace`: the earlier one ends as `cancelled`; its call is aborted, but may already have
+            reached the receiver. With `skip` or `queue`, triggers and the executions of a one-time
+            job all wait. Default: `skip`
+        triggered_runs: {type: string, enum: [wait, skip], description: 'Whether `overlap_policy: skip` skips the triggered runs of a job with `after`, or lets them `wait` for each other. The default is `wait`'}
         jitter:
           type: string
           description: |
@@ -3834,7 +3834,7 @@ components:
           description: |
             The name by which workers fetch the job from its `queue`, which is required. It replaces
             `webhook_url` and the other settings of a call
-        worker_absence: {type: string, enum: [wait, misfire], description: 'What happens to scheduled executions while no worker offers the `handler`. `wait`, the default: they wait. `misfire`: `misfire_policy` applies, as after an outage. A busy worker isn''t absent'}
+        worker_absence: {type: string, enum: [wait, misfire], description: 'What happens to scheduled executions while no worker offers the `handler`. `wait`, the default: they wait. `misfire`: `misfire_policy: skip` drops them, as after an outage. A busy worker isn''t absent'}
         completion:
           type: string
           enum: [response, callback]

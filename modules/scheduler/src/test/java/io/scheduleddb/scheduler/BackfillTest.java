@@ -116,9 +116,9 @@ class BackfillTest {
     Backfill expired = span(60, 121, null, false);
     for (Executable request : List.<Executable>of(() -> plan(expired), () -> backfill(expired))) {
       String message = assertThrows(ProblemException.class, request).getMessage();
-      assertTrue(message.contains("set from to " + in(300) + " or later"), message);
+      assertTrue(message.contains("set from to " + in(120) + " or later"), message);
     }
-    assertEquals(1, plan(span(300, 301, null, false)).backfilled().taken());
+    assertEquals(1, plan(span(120, 121, null, false)).backfilled().taken());
     assertEquals(calls, dues().size());
     assertEquals(new Backfilled(2, 0, null), backfill(span(60, 121, null, true)));
     advance(5);

@@ -90,6 +90,18 @@ class HeldTimesTest {
   }
 
   @Test
+  void theNewestTimeWaitsForAnOlderOneThatAWorkerTookFirst() {
+    job.put();
+    job.waitThrough(1);
+    simulation.sleep(Duration.between(simulation.now(), night(3).plusSeconds(60)));
+    GrantedLease oldest = new LeaseFixture(simulation).take();
+    assertEquals(List.of(), job.work());
+    job.report(oldest, LeaseFixture.COMPLETE);
+    assertEquals(List.of(night(3)), job.work());
+    assertEquals(Map.of(night(2), 1), job.missed());
+  }
+
+  @Test
   void aLongOutageIsOneEventAndAShortOneNone() {
     job.set(JobSchema.CRON_EXPRESSION, "* * * * *").put();
     simulation.sleep(Duration.ofMinutes(30));

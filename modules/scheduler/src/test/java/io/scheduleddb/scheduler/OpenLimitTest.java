@@ -137,7 +137,8 @@ class OpenLimitTest {
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.once("a", in(6))));
     simulation.sleep(Duration.ofSeconds(7));
     JobCommand.CreateJob again = JobSamples.once("a", in(7));
-    Policies queue = new Policies(Misfire.FIRE_ALL, Overlap.QUEUE, Policies.Guarantee.AT_LEAST_ONCE);
+    Policies queue =
+        new Policies(Misfire.FIRE_ALL, Overlap.QUEUE, Policies.Guarantee.AT_LEAST_ONCE);
     assertInstanceOf(
         Reply.Refused.class, replace(again.with(again.spec().copy(it -> it.policies = queue))));
     assertInstanceOf(Reply.Stored.class, replace(JobSamples.every("a", INTERVAL, in(7))));

@@ -120,7 +120,8 @@ class StrandedTest {
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(List.of(), simulation.outcomes("job"));
     assertEquals(
-        HELD, simulation.store().reader().entries(simulation.job("job").number()).getLast().state());
+        HELD,
+        simulation.store().reader().entries(simulation.job("job").number()).getLast().state());
     assertEquals(JobStatus.PAUSED, simulation.job("job").status());
   }
 

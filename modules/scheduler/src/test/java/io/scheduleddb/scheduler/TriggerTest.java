@@ -98,11 +98,11 @@ class TriggerTest {
   }
 
   @Test
-  void theOverlapPolicyAppliesUnlessOverridden() {
+  void aRequestCanHaveItsOwnOverlapPolicy() {
     simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(30));
     every(10, Overlap.SKIP);
     simulation.advance(seconds(10));
-    Instant skipped = trigger("r", null).due();
+    Instant skipped = trigger("r", Overlap.SKIP).due();
     simulation.advance(Duration.ofMillis(10));
     trigger("r", Overlap.ALLOW);
     simulation.advance(Duration.ofMillis(10));
@@ -134,7 +134,7 @@ class TriggerTest {
     simulation.advance(seconds(1));
     assertEquals(List.of(triggered), simulation.arrivals("r"));
     simulation.askServices(services ->
-        services.pauses().resume(new JobId("r"), Misfire.FIRE_LAST, null, Precondition.none()));
+        services.pauses().resume(new JobId("r"), Misfire.FIRE_ALL, null, Precondition.none()));
     simulation.crash();
     simulation.advance(seconds(30));
     assertEquals(Outcome.COMPLETED, outcome(in(10)));
@@ -178,20 +178,20 @@ class TriggerTest {
   }
 
   @Test
-  void aCallInFlightContinuesAndAnotherIsMade() {
+  void aCallInFlightContinuesAndAnotherFollows() {
     simulation.receiver = _ -> new SimulatedCallSender.Response(200, seconds(5));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(1));
     trigger("a", null);
     simulation.advance(seconds(3));
     assertEquals(JobStatus.PENDING, simulation.job("a").status());
-    simulation.advance(seconds(5));
+    simulation.advance(seconds(7));
     assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("a"));
     assertEquals(JobStatus.COMPLETED, simulation.job("a").status());
   }
 
   @Test
-  void aPausedJobIsDeliveredAndStaysPaused() {
+  void aPausedScheduleStaysPausedAndAPausedOneTimeJobFinishes() {
     every(10, Overlap.SKIP);
     simulation.apply(JobSamples.once("a", in(100)));
     for (String id : List.of("r", "a")) {
@@ -199,13 +199,10 @@ class TriggerTest {
       trigger(id, null);
     }
     simulation.advance(seconds(30));
-    for (String id : List.of("r", "a")) {
-      assertEquals(List.of(at(1_500)), simulation.arrivals(id));
-      assertEquals(JobStatus.PAUSED, simulation.job(id).status());
-    }
-    simulation.resume("a");
+    assertEquals(List.of(at(1_500)), simulation.arrivals("r"));
+    assertEquals(JobStatus.PAUSED, simulation.job("r").status());
     simulation.advance(seconds(100));
-    assertEquals(List.of(at(1_500), in(100)), simulation.arrivals("a"));
+    assertEquals(List.of(at(1_500)), simulation.arrivals("a"));
     assertEquals(JobStatus.COMPLETED, simulation.job("a").status());
   }
 

@@ -397,6 +397,8 @@ class WorkerPolicyTest {
     simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     workers.advance(1);
     assertEquals(List.of(), workers.polledIds());
-    assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
+    simulation.resume("r");
+    workers.advance(1);
+    assertEquals(List.of("r"), workers.polledIds());
   }
 }

@@ -46,7 +46,18 @@ class HealthStoreTest extends StoreContract {
         .as(status)
         .withHealth(
             new HealthRecord(
-                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11), 12,
+                at(1),
+                at(2),
+                at(3),
+                at(4),
+                stall,
+                at(6),
+                7,
+                8,
+                at(9),
+                at(10),
+                at(11),
+                12,
                 new DroppedTimes(at(13), 14, at(15))));
   }
 
@@ -131,10 +142,12 @@ class HealthStoreTest extends StoreContract {
     var placement = new QueuePlacement("q", QueuePlacement.USUAL_PRIORITY, null);
     JobSpec spec = StoreSamples.once(1).spec();
     insert(
-        StoreSamples.job(1, spec.copy(it -> {
-          it.placement = placement;
-          it.notifications = rules;
-        })),
+        StoreSamples.job(
+            1,
+            spec.copy(it -> {
+              it.placement = placement;
+              it.notifications = rules;
+            })),
         StoreSamples.job(2, StoreSamples.once(2).spec().copy(it -> it.placement = placement)));
     SlotEntry retry = entry(QUEUED, 1, 1, 2);
     SlotEntry ready = entry(QUEUED, 1, 2, 1);

@@ -89,9 +89,8 @@ class PurgeTest {
     });
     assertEquals(
         new JobStore.Purged(4, 1),
-        store.write(
-            writer ->
-                writer.purge(at(20), at(20), 4, job -> job.number() < 10, _ -> false, Sweep.ALL)));
+        store.write(writer ->
+            writer.purge(at(20), at(20), 4, job -> job.number() < 10, _ -> false, Sweep.ALL)));
     assertNull(store.reader().job(10));
     assertEquals(9, store.reader().counts().get(JobStatus.COMPLETED));
   }

@@ -316,7 +316,8 @@ final class PausedTimesTest extends HealthFixture {
   }
 
   private void assertExplains(String job, int hour, String verdict, String text) {
-    JsonObject explanation = http.get("/jobs/" + job + "/explain?at=2026-01-02T0" + hour + ":00:00Z");
+    JsonObject explanation =
+        http.get("/jobs/" + job + "/explain?at=2026-01-02T0" + hour + ":00:00Z");
     assertEquals(verdict, at(explanation, "/verdict"), explanation::toString);
     assertTrue(explanation.toString().contains(text), explanation::toString);
   }

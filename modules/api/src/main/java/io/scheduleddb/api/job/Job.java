@@ -171,7 +171,10 @@ public record Job(
 
   /// Returns whether `due` fell within a pause that has ended.
   public boolean wasPausedAt(Instant due) {
-    return pause != null && status != JobStatus.PAUSED && pause.ends() && !due.isAfter(pause.until());
+    return pause != null
+        && status != JobStatus.PAUSED
+        && pause.ends()
+        && !due.isAfter(pause.until());
   }
 
   /// Returns the pause's own misfire policy if `due` fell within a pause that has ended. Otherwise

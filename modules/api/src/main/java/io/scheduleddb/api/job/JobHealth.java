@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param since when the trouble began; null if the job is healthy, or has not failed since the
 ///   upgrade to release 1.4
 /// @param detail describes a [Stall], or null. [#of] returns the stored text, which the service
-///     replaces by a current one
+///   replaces by a current one
 /// @param lastSuccess when an execution last completed; null if none has since that upgrade
 public record JobHealth(
     @Nullable Reason reason,

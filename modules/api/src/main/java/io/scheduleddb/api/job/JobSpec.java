@@ -131,8 +131,8 @@ public record JobSpec(
     return zone != null ? zone : own != null ? own.zone() : "UTC";
   }
 
-  /// Returns whether this spec and `other` ask for the same scheduled times. The [#edit] isn't
-  /// part of a request, and doesn't count.
+  /// Returns whether this spec and `other` ask for the same scheduled times. The [#edit] isn't part
+  /// of a request, and doesn't count.
   public boolean isDueAs(JobSpec other) {
     return schedule.equals(other.schedule)
         && bounds.equals(other.bounds)

@@ -256,8 +256,8 @@ public interface JobStore extends AutoCloseable {
 
     StepOperationStore stepOperations();
 
-    /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge or
-    /// `sweep` has kept something:
+    /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge or `sweep`
+    /// has kept something:
     ///
     /// - finished jobs last changed before `before`, with all their data
     /// - history rows of other jobs, recorded before `before`

@@ -34,7 +34,8 @@ record NotificationMessage(
   /// The alert that a notification opens, updates or resolves. `kind` and `key` identify it within
   /// the cluster, so they contain nothing that can change while the alert is open.
   ///
-  /// @param key the qualified job ID if it is about one job; otherwise any other distinguishing value
+  /// @param key the qualified job ID if it is about one job; otherwise any other distinguishing
+  ///   value
   /// @param expiresAt when the alert ends unless it is resolved earlier; null to resolve it now
   record Alert(Kind kind, String key, @Nullable Instant expiresAt) {
     enum Kind {

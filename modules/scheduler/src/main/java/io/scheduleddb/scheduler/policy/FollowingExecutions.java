@@ -25,9 +25,9 @@ public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
   /// How many later executions [#areWaiting] reads.
   private static final int MAX_EXAMINED = 100;
 
-  /// Returns whether a later execution is due at `now` and is waiting for this one to end. A trigger
-  /// counts only if it does the same work, so that a line of requests doesn't cut their retries
-  /// short.
+  /// Returns whether a later execution is due at `now` and is waiting for this one to end. A
+  /// trigger counts only if it does the same work, so that a line of requests doesn't cut their
+  /// retries short.
   boolean areWaiting(SlotEntry entry, Instant now) {
     return OpenExecutions.of(reader, entry.job())
         .regular()
@@ -37,7 +37,8 @@ public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
         .limit(MAX_EXAMINED)
         .filter(other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)))
         .anyMatch(other ->
-            other.cause().origin() == Origin.SCHEDULED || !(hasPayload(entry) || hasPayload(other)));
+            other.cause().origin() == Origin.SCHEDULED
+                || !(hasPayload(entry) || hasPayload(other)));
   }
 
   private boolean hasPayload(SlotEntry entry) {

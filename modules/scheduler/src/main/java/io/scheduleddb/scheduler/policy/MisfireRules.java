@@ -31,6 +31,14 @@ public record MisfireRules(DueTimes dueTimes) {
     return late.compareTo(GRACE) > 0;
   }
 
+  /// Returns whether a time that the misfire policy hasn't dropped is the one that `fire_last`
+  /// keeps.
+  public static boolean isLastMisfire(Job job, Instant due, Instant now) {
+    return job.spec().policies().misfire() == Misfire.FIRE_LAST
+        && job.spec().schedule().hasInstants()
+        && isBacklog(Duration.between(job.spec().startOf(due), now));
+  }
+
   /// Returns whether an execution exceeds `misfire_max_age`, so that no policy delivers it.
   public static boolean isTooOld(Policies policies, Duration late) {
     Duration max = policies.misfireMaxAge();

@@ -207,7 +207,7 @@ public final class OverlapRules {
             && (isBacklog(entry, job, overlap, now) || keepsOrder(entry, job, overlap)))) {
       return new DispatchDecision.Wait();
     }
-    if (isScheduled && overlap == Overlap.SKIP && mayWait(entry, misfire)) {
+    if (isScheduled && overlap == Overlap.SKIP && mayWait(entry, job, now)) {
       return new DispatchDecision.Defer(
           "an earlier execution " + describeEarlier(entry, job),
           dueTimes.after(job, entry.due(), 0));
@@ -295,17 +295,19 @@ public final class OverlapRules {
                 .noneMatch(open -> open.cause().equals(SlotEntry.Cause.SCHEDULE)));
   }
 
-  /// Returns whether the state machine may keep a scheduled time despite `skip`, because the earlier
-  /// executions were triggered, or the oldest scheduled one may not have started.
-  private boolean mayWait(SlotEntry entry, Misfire misfire) {
+  /// Returns whether the state machine may keep a scheduled time despite `skip`: the earlier
+  /// executions were triggered, the oldest scheduled one may not have started, or it is late
+  /// itself.
+  private boolean mayWait(SlotEntry entry, Job job, Instant now) {
     return log.has(LogFeature.WAITING_TIMES)
-        && earlier(entry).regular().stream()
-            .filter(open -> open.cause().origin() == Origin.SCHEDULED)
-            .limit(1)
-            .allMatch(open ->
-                misfire == Misfire.FIRE_LAST
-                    && open.isFirst()
-                    && (open.state() == QUEUED || open.state() == PARKED));
+        && (MisfireRules.isLastMisfire(job, entry.due(), now)
+            || earlier(entry).regular().stream()
+                .filter(open -> open.cause().origin() == Origin.SCHEDULED)
+                .limit(1)
+                .allMatch(open ->
+                    job.spec().policies().misfire() == Misfire.FIRE_LAST
+                        && open.isFirst()
+                        && (open.state() == QUEUED || open.state() == PARKED)));
   }
 
   private String describeEarlier(SlotEntry entry, Job job) {

@@ -19,8 +19,8 @@ public final class PauseRules {
 
   private PauseRules() {}
 
-  /// Returns whether a trigger during a recurring job's pause does the work of the time `due`: it is
-  /// later, has no payload of its own, and has succeeded or still can.
+  /// Returns whether a trigger during a recurring job's pause does the work of the time `due`: it
+  /// is later, has no payload of its own, and has succeeded or still can.
   public static boolean hasStandIn(Job job, Instant due, JobStore.Reader reader) {
     if (!job.spec().schedule().recurring()) {
       return false;

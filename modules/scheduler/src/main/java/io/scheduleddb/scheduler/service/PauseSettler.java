@@ -23,7 +23,8 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes, CommandCheck
   private static final int MAX_COMMANDS = 200;
 
   /// Returns a replacement with the times that the job's pause has held, or null if they must be
-  /// recorded as missed instead. Under `fire_last`, that applies if they don't fit into one command.
+  /// recorded as missed instead. Under `fire_last`, that applies if they don't fit into one
+  /// command.
   JobCommand.@Nullable ReplaceJob withHeldTimes(JobCommand.ReplaceJob replace, Job job) {
     Instant first = job.nextDue();
     if (first == null || first.isAfter(replace.from()) || !checks.keepsHeldTimes(job)) {

@@ -30,12 +30,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reports the scheduled times that a recurring job drops, unless a later one starts within an hour.
+/// Reports the scheduled times that a recurring job drops, unless a later one starts within an
+/// hour.
 ///
-/// A job that drops times can look healthy throughout, so no incident reports them. They are counted
-/// in the job's [DroppedTimes] until a later time has started. That needs no timer: they are
-/// reported as soon as a drop shows that this start will be too late, or else once it has happened.
-/// While the drops continue, they are reported at most once a day.
+/// A job that drops times can look healthy throughout, so no incident reports them. They are
+/// counted in the job's [DroppedTimes] until a later time has started. That needs no timer: they
+/// are reported as soon as a drop shows that this start will be too late, or else once it has
+/// happened. While the drops continue, they are reported at most once a day.
 final class DroppedTimeTransitions {
   /// The margin covers the latency of an hourly job's next time.
   private static final Duration MAX_GAP = JobHealth.PATIENCE.plusMinutes(1);
@@ -57,8 +58,7 @@ final class DroppedTimeTransitions {
 
   /// Called before the outcome has changed the job's health.
   static void ended(ExecutionEvents.Ended event, ApplyContext context) {
-    Job job =
-        event.cause().origin() == Origin.SCHEDULED ? context.writer().job(event.job()) : null;
+    Job job = event.cause().origin() == Origin.SCHEDULED ? context.writer().job(event.job()) : null;
     if (job == null
         || !job.spec().schedule().recurring()
         || !context.has(LogFeature.DROPPED_TIMES)) {
@@ -95,17 +95,20 @@ final class DroppedTimeTransitions {
 
   /// Counts the times that the command has dropped.
   static void finishCommand(ApplyContext context) {
-    context.events().dropped.forEach((number, drops) -> {
-      Job job = context.writer().job(number);
-      if (job == null || job.status() == JobStatus.CANCELLED) {
-        return;
-      }
-      if (!drops.isFailure) {
-        add(job, drops, context);
-      } else if (drops.count > 1) {
-        context.putNote(number, drops.first, ExecutionNote.MISSED_TIMES, drops.count);
-      }
-    });
+    context
+        .events()
+        .dropped
+        .forEach((number, drops) -> {
+          Job job = context.writer().job(number);
+          if (job == null || job.status() == JobStatus.CANCELLED) {
+            return;
+          }
+          if (!drops.isFailure) {
+            add(job, drops, context);
+          } else if (drops.count > 1) {
+            context.putNote(number, drops.first, ExecutionNote.MISSED_TIMES, drops.count);
+          }
+        });
     context.events().dropped.clear();
   }
 
@@ -125,11 +128,15 @@ final class DroppedTimeTransitions {
             ? new DroppedTimes(drops.first, drops.count, null)
             : known.plus(drops.first, drops.count);
     Instant reportedAt = all.reportedAt();
+    Instant next = earliestStart(job, drops.last, context);
+    // A report is put off only if the next time comes soon, and with it another chance to send it.
+    boolean isPutOff =
+        reportedAt != null
+            && reportedAt.plus(REPORT_INTERVAL).isAfter(context.now())
+            && next.isBefore(context.now().plus(REPORT_INTERVAL));
     // A long outage takes several commands, which should cause one report.
     boolean isReported =
-        drops.count < DueTimes.MAX_AT_ONCE - 1
-            && (reportedAt == null || !reportedAt.plus(REPORT_INTERVAL).isAfter(context.now()))
-            && settle(job, all, earliestStart(job, drops.last, context), context);
+        drops.count < DueTimes.MAX_AT_ONCE - 1 && !isPutOff && settle(job, all, next, context);
     store(job, isReported ? new DroppedTimes(all.first(), 0, context.now()) : all, context);
   }
 
@@ -197,8 +204,6 @@ final class DroppedTimeTransitions {
   }
 
   private static void store(Job job, @Nullable DroppedTimes times, ApplyContext context) {
-    context
-        .writer()
-        .update(job, job.withHealth(job.healthRecord().copy(it -> it.dropped = times)));
+    context.writer().update(job, job.withHealth(job.healthRecord().copy(it -> it.dropped = times)));
   }
 }

@@ -69,8 +69,8 @@ record KeptExecutions(Job job, JobCommand.ReplaceJob replace, ReadContext contex
         && UncertainCalls.isStoppable(entry, phase(entry), context);
   }
 
-  /// Returns whether the request moves a one-time job's execution, as opposed to asking for
-  /// another one.
+  /// Returns whether the request moves a one-time job's execution, as opposed to asking for another
+  /// one.
   boolean postpones(Instant execution) {
     JobSpec spec = replace.job().spec();
     Overlap overlap = spec.policies().overlap();

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A paused job keeps its next due time, but that execution has no entry. Resuming the job stores
 /// the entry again. The dispatcher then applies `MisfireRules` to that execution and to all that
-/// became due during the pause, as it does after an outage, unless the user has chosen another policy
-/// for the pause. Every execution thus gets an outcome, up to 1,000 per log entry, and the resume
-/// command doesn't have to list them.
+/// became due during the pause, as it does after an outage, unless the user has chosen another
+/// policy for the pause. Every execution thus gets an outcome, up to 1,000 per log entry, and the
+/// resume command doesn't have to list them.
 final class PauseTransitions {
   private PauseTransitions() {}
 

@@ -60,7 +60,8 @@ final class PostponedRetries {
   static boolean isSameWork(Job job, JobCommand.ReplaceJob replace) {
     return Stream.of(
             JobSchema.PAYLOAD, JobSchema.PAYLOAD_BASE64, JobSchema.HANDLER, JobSchema.WEBHOOK_URL)
-        .allMatch(field -> Objects.deepEquals(field.of(job.spec()), field.of(replace.job().spec())));
+        .allMatch(
+            field -> Objects.deepEquals(field.of(job.spec()), field.of(replace.job().spec())));
   }
 
   /// Moves the job's retry to `due`, with new attempts and time limits. It frees its concurrency

@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts an extra execution of a job now.
 ///
-/// A recurring job's schedule is unaffected, and the execution waits for the earlier ones. A one-time
-/// job has one pending execution, so the trigger takes that over, or starts its retry. It adds
-/// another one only if that execution is running, or has another payload.
+/// A recurring job's schedule is unaffected, and the execution waits for the earlier ones. A
+/// one-time job has one pending execution, so the trigger takes that over, or starts its retry. It
+/// adds another one only if that execution is running, or has another payload.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 

@@ -1,10 +1,8 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
@@ -13,6 +11,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
@@ -28,7 +27,8 @@ import java.util.stream.Stream;
 ///
 /// The time waits for triggered executions. Under `fire_last`, it takes the place of a scheduled
 /// one that hasn't started, but only if the overlap policy would otherwise drop it. The job thus
-/// runs as often as it would without this rule, but for its newest times.
+/// runs as often as it would without this rule, but for its newest times. The time that `fire_last`
+/// keeps after an outage also waits for a running one, which the same outage may have delayed.
 final class WaitingTimes {
   private WaitingTimes() {}
 
@@ -37,17 +37,22 @@ final class WaitingTimes {
       Job job, SlotEntry entry, ExecutionCommand.DeferExecution defer, ApplyContext context) {
     OpenExecutions earlier = context.open(entry.job()).regular().before(entry.due());
     SlotEntry oldest = scheduled(earlier).findFirst().orElse(null);
-    boolean hasNoRoom =
-        switch (job.spec().policies().overlap()) {
-          case SKIP -> oldest != null;
-          case QUEUE -> scheduled(earlier.in(PARKED)).findAny().isPresent();
-          case ALLOW, REPLACE -> false;
-        };
-    boolean replaces =
-        hasNoRoom
-            && oldest != null
+    boolean canReplace =
+        oldest != null
             && job.spec().policies().misfire() == Misfire.FIRE_LAST
             && isReplaceable(job, oldest, context);
+    boolean isAnyParked = scheduled(earlier.in(PARKED)).findAny().isPresent();
+    boolean hasNoRoom =
+        switch (job.spec().policies().overlap()) {
+          case SKIP ->
+              oldest != null
+                  && (canReplace
+                      || isAnyParked
+                      || !MisfireRules.isLastMisfire(job, entry.due(), context.now()));
+          case QUEUE -> isAnyParked;
+          case ALLOW, REPLACE -> false;
+        };
+    boolean replaces = hasNoRoom && canReplace;
     Job moved = ExecutionTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     if (hasNoRoom && !replaces) {
       ExecutionTransitions.end(moved, entry, Outcome.SKIPPED, defer.reason(), context);
@@ -83,13 +88,8 @@ final class WaitingTimes {
   /// Ends an execution. The next one gets its place in the queue, or a job with a long wait would
   /// never reach the front.
   private static void replace(Job job, SlotEntry waiting, ApplyContext context) {
-    QueueTicket ticket = waiting.state() == QUEUED ? context.ticket(waiting) : null;
     var _ = HealthTransitions.replacing(job, waiting, context);
-    miss(
-        waiting,
-        "a later time took its place while it waited"
-            + (ticket == null ? "" : " for " + ticket.reason()),
-        context);
+    miss(waiting, "a later time took its place before it started", context);
     ParkedExecutions.startParked(job.number(), context);
     SlotEntry next = context.open(job.number()).regular().first();
     if (next != null && next.state() instanceof Timed && next.cause().equals(Cause.SCHEDULE)) {

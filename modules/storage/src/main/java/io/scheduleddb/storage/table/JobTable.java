@@ -245,9 +245,7 @@ public final class JobTable {
     Pause pause = job.pause();
     Long policy = policyCode(pause);
     SqlStatement update = session.sql(PAUSE).instant(pause == null ? null : pause.until());
-    (policy == null ? update.nothing() : update.number(policy))
-        .number(job.number())
-        .run();
+    (policy == null ? update.nothing() : update.number(policy)).number(job.number()).run();
   }
 
   /// Returns the paused jobs that resume automatically, earliest first.

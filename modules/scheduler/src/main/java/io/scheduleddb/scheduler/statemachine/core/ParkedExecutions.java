@@ -13,7 +13,8 @@ public final class ParkedExecutions {
   /// Starts the job's parked execution if no earlier one is open. Called when an execution ends.
   public static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
-    SlotEntry first = job == null || !parks(job, context) ? null : context.open(number).regular().first();
+    SlotEntry first =
+        job == null || !parks(job, context) ? null : context.open(number).regular().first();
     if (job != null && first != null && first.state() == PARKED) {
       context.executions().start(job, first);
     }

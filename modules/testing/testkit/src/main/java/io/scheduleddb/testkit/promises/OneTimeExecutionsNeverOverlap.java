@@ -22,11 +22,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The executions of a one-time job run one after another. Under every overlap policy but
-/// `allow`, a leader doesn't start a call until the job's previous call has ended, unless a
-/// trigger specified `allow`. Under every policy, an execution is skipped only if its trigger
-/// specified `skip`, and an execution never becomes a misfire just because it waited for another
-/// one.
+/// The executions of a one-time job run one after another. Under every overlap policy but `allow`,
+/// a leader doesn't start a call until the job's previous call has ended, unless a trigger
+/// specified `allow`. Under every policy, an execution is skipped only if its trigger specified
+/// `skip`, and an execution never becomes a misfire just because it waited for another one.
 final class OneTimeExecutionsNeverOverlap extends Promise {
   private final Set<Requested> requested = new HashSet<>();
 

@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /// A trigger is skipped only if it asks for that, and `fire_all` skips no time because of another.
-/// A newer time replaces an older one only under `fire_last`, and only if
-/// that hasn't been called. A report of dropped times names one that didn't run.
+/// A newer time replaces an older one only under `fire_last`, and only if that hasn't been called.
+/// A report of dropped times names one that didn't run.
 final class OnlyPoliciesDropWork extends Promise {
   private static final String OVERLAP = "an earlier execution";
   private static final String REPLACED = "a later time took its place";
@@ -82,7 +82,8 @@ final class OnlyPoliciesDropWork extends Promise {
     Misfire misfire = history.spec().policies().misfire();
     if (execution.outcome() == Outcome.MISSED && reason.startsWith(REPLACED)) {
       check(misfire == Misfire.FIRE_LAST, "replaced without fire_last", execution, history);
-      check(history.calls().arrivals(execution.due()).isEmpty(), "replaced after a call", execution);
+      check(
+          history.calls().arrivals(execution.due()).isEmpty(), "replaced after a call", execution);
     }
     if (execution.outcome() != Outcome.SKIPPED || !reason.startsWith(OVERLAP)) {
       return;

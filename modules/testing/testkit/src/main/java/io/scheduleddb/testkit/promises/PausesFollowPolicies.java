@@ -28,8 +28,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Executions that fall within a pause are delivered or missed according to the requested misfire
-/// policy, or else the job's own, and a job whose pause has an end time is resumed at that time. The
-/// pause covers no later time, even if an outage delays the resume.
+/// policy, or else the job's own, and a job whose pause has an end time is resumed at that time.
+/// The pause covers no later time, even if an outage delays the resume.
 final class PausesFollowPolicies extends Promise {
   /// Text that appears in the reason of an execution that expired while waiting in its queue.
   private static final String WAITED = "after waiting for";
@@ -195,7 +195,10 @@ final class PausesFollowPolicies extends Promise {
       return policies.misfire() == Misfire.SKIP
           || (policies.misfireMaxAge() != null && age.compareTo(policies.misfireMaxAge()) >= 0)
           || (policies.misfire() == Misfire.FIRE_LAST
-              && !history.dues().between(due.plusMillis(1), due.plus(age).plusSeconds(1)).isEmpty());
+              && !history
+                  .dues()
+                  .between(due.plusMillis(1), due.plus(age).plusSeconds(1))
+                  .isEmpty());
     }
     return !due.plus(MISFIRE).isBefore(pause.until)
         || switch (policies.misfire()) {

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// No purge loses an open execution or lets a completed one run again. An execution stays open
-/// until it has an outcome, and one that has completed is never opened again. A job's latest run stays
-/// as long as the job, if it has failed. In the histories that this promise checks, users don't
-/// replace jobs, and never ask for a success to be repeated.
+/// until it has an outcome, and one that has completed is never opened again. A job's latest run
+/// stays as long as the job, if it has failed. In the histories that this promise checks, users
+/// don't replace jobs, and never ask for a success to be repeated.
 public final class PurgesLoseNoWork extends Promise {
   private final ReferenceReplica replica;
   private final SimulationTrace trace;
