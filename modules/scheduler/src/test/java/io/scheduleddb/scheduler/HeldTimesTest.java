@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -190,6 +191,30 @@ class HeldTimesTest {
     job.resume(null);
     assertEquals(List.of(), job.work());
     assertEquals(Map.of(), job.missed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FIRE_LAST, false", "FIRE_LAST, true", "FIRE_ALL, false", "FIRE_ALL, true"})
+  void aTriggerStandsInForARetryUnlessEachTimeMatters(Misfire policy, boolean isPaused) {
+    job.set(JobSchema.MISFIRE_POLICY, policy).put();
+    job.waitThrough(1);
+    for (int attempt = 1; attempt <= 7; attempt++) {
+      simulation.sleep(Duration.ofMinutes(10));
+      job.report(job.take(), LeaseFixture.FAIL);
+    }
+    if (isPaused) {
+      job.pause(null);
+    }
+    Instant triggered = job.trigger(null);
+    List<Instant> ran = new ArrayList<>(job.work());
+    if (isPaused) {
+      job.resume(null);
+    }
+    simulation.sleep(Duration.ofHours(1));
+    ran.addAll(job.work());
+    assertEquals(
+        policy == Misfire.FIRE_ALL ? List.of(night(1), triggered) : List.of(triggered),
+        ran.stream().sorted().toList());
   }
 
   @Test

@@ -340,6 +340,19 @@ public final class DispatchRules {
   /// Decides on a retry. One that a pause has held may have been overtaken by a trigger.
   private DispatchDecision retry(
       SlotEntry entry, Job job, @Nullable QueueTicket ticket, Instant now) {
+    Instant standIn =
+        job.spec().schedule().recurring()
+                && job.spec().retry().stopsAtNextExecution()
+                && job.spec().policies().overlap() != Policies.Overlap.ALLOW
+                && reader.notes().note(entry.job(), entry.due(), ExecutionNote.RETRY_WAS_HELD) != null
+                && OverlapRules.yieldsToTrigger(entry, job, reader.notes())
+                && !calls.isInFlight(job.id(), entry.due())
+            ? PauseRules.standIn(job, entry.due(), reader)
+            : null;
+    if (standIn != null && job.status() != JobStatus.PAUSED) {
+      // Without the pause, that trigger would have ended the retries too.
+      return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(standIn));
+    }
     return ticket == null
             && job.spec().target() instanceof Target.Worker
             && !entry.cause().origin().isRedeliveryOrBackfill()

@@ -38,11 +38,12 @@ public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
         .filter(other -> other.state() == PARKED || (other.isFirst() && !other.at().isAfter(now)))
         .anyMatch(other ->
             other.cause().origin() == Origin.SCHEDULED
-                || !(hasPayload(entry) || hasPayload(other)));
+                || (reader.notes().payload(other.job(), other.due()) == null && yields(entry)));
   }
 
-  private boolean hasPayload(SlotEntry entry) {
-    return reader.notes().payload(entry.job(), entry.due()) != null;
+  private boolean yields(SlotEntry entry) {
+    Job job = reader.job(entry.job());
+    return job != null && OverlapRules.yieldsToTrigger(entry, job, reader.notes());
   }
 
   /// Returns the start time of the first execution after `now`, or null if there is none or the job

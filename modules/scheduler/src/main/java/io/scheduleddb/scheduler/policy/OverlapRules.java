@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
@@ -260,15 +261,29 @@ public final class OverlapRules {
   private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
     // Under `queue`, nothing else would deliver the payload of a trigger.
     boolean queues = entry.cause().overlapOr(job.spec().policies().overlap()) == Overlap.QUEUE;
-    if (queues && reader.notes().payload(entry.job(), entry.due()) != null) {
-      // It is other work, so it can't stand in for an earlier execution.
+    boolean isTrigger = queues && entry.cause().origin() == Origin.TRIGGERED;
+    if (isTrigger && reader.notes().payload(entry.job(), entry.due()) != null) {
       return false;
     }
     return earlier(entry).regular().stream()
         .allMatch(open ->
             isInLongBackoff(open, now)
                 && !calls.isInFlight(job.id(), open.due())
-                && !(queues && reader.notes().payload(open.job(), open.due()) != null));
+                && (isTrigger
+                    ? yieldsToTrigger(open, job, reader.notes())
+                    : !(queues && reader.notes().payload(open.job(), open.due()) != null)));
+  }
+
+  /// Returns whether a trigger without a payload does the work of an execution, and so can end its
+  /// retries. Under `fire_all`, each of a job's own times is other work.
+  static boolean yieldsToTrigger(SlotEntry open, Job job, NoteStore.Reader notes) {
+    return switch (open.cause().origin()) {
+      case SCHEDULED ->
+          job.spec().policies().misfire() != Misfire.FIRE_ALL
+              || !job.spec().schedule().hasInstants();
+      case TRIGGERED -> notes.payload(open.job(), open.due()) == null;
+      case BACKFILLED, REDELIVERED -> false;
+    };
   }
 
   private boolean isInLongBackoff(SlotEntry open, Instant now) {

@@ -11,6 +11,7 @@ import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides what a pause means for an execution that has a start time.
 public final class PauseRules {
@@ -22,8 +23,13 @@ public final class PauseRules {
   /// Returns whether a trigger during a recurring job's pause does the work of the time `due`: it
   /// is later, has no payload of its own, and has succeeded or still can.
   public static boolean hasStandIn(Job job, Instant due, JobStore.Reader reader) {
+    return standIn(job, due, reader) != null;
+  }
+
+  /// Returns the scheduled time of the trigger for which [#hasStandIn] holds, or null.
+  static @Nullable Instant standIn(Job job, Instant due, JobStore.Reader reader) {
     if (!job.spec().schedule().recurring()) {
-      return false;
+      return null;
     }
     Stream<Instant> open =
         OpenExecutions.of(reader, job.number()).regular().after(due).stream()
@@ -34,9 +40,11 @@ public final class PauseRules {
             .filter(each -> each.due().isAfter(due) && each.outcome() == Outcome.COMPLETED)
             .map(Execution::due);
     return Stream.concat(open, completed)
-        .anyMatch(each ->
+        .filter(each ->
             reader.notes().note(job.number(), each, ExecutionNote.IGNORES_PAUSE) != null
-                && reader.notes().payload(job.number(), each) == null);
+                && reader.notes().payload(job.number(), each) == null)
+        .findFirst()
+        .orElse(null);
   }
 
   /// Returns whether its call must not start, although an earlier call of the attempt may have.
