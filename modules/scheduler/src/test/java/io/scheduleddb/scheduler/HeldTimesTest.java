@@ -3,13 +3,16 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.NightlyJob.night;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.PauseService;
 import java.nio.file.Path;
@@ -191,6 +194,70 @@ class HeldTimesTest {
     job.resume(null);
     assertEquals(List.of(), job.work());
     assertEquals(Map.of(), job.missed());
+    assertEquals(0, job.backfill(night(1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theHeldTimeWaitsForTheOutcomeOfATrigger(boolean succeeds) {
+    job.put();
+    job.pause(null);
+    job.waitThrough(1);
+    job.trigger(null);
+    job.report(job.take(), LeaseFixture.FAIL);
+    job.resume(null);
+    simulation.advance(Duration.ofSeconds(10));
+    GrantedLease retry = job.take();
+    job.report(
+        retry,
+        succeeds ? LeaseFixture.COMPLETE : new LeaseReport.Fail("broken", true, null, null, null));
+    assertEquals(succeeds ? List.of() : List.of(night(1)), job.work());
+  }
+
+  @Test
+  void aBackfillRefusesTheTimesThatAPauseMayDrop() {
+    job.put();
+    job.pause(null);
+    job.waitThrough(3);
+    String message =
+        assertThrows(ProblemException.class, () -> job.backfill(night(1))).getMessage();
+    assertTrue(message.contains("holds the times from " + night(1)), message);
+  }
+
+  @Test
+  void skipAppliesToTheTimesThatAPausedQueueHolds() {
+    job.set(JobSchema.MISFIRE_POLICY, Misfire.SKIP).put();
+    simulation.apply(new QueueCommand.PauseQueue("work", true, null));
+    job.waitThrough(2);
+    simulation.apply(new QueueCommand.PauseQueue("work", false, null));
+    assertEquals(List.of(), job.work());
+    assertEquals(Map.of(night(1), 1, night(2), 1), job.missed());
+  }
+
+  private JobHealth healthAfterASuccessInAnAutomaticPause() {
+    job.set(JobSchema.PAUSE_AFTER_FAILURES, 1L).put();
+    job.waitThrough(1);
+    job.report(job.take(), new LeaseReport.Fail("broken", true, null, null, null));
+    job.trigger(null);
+    assertEquals(1, job.work().size());
+    return JobHealth.of(simulation.job("job"));
+  }
+
+  @Test
+  void aJobThatTheServerHasPausedIsUnhealthyUntilItIsResumed() {
+    assertEquals(JobHealth.Reason.PAUSED, healthAfterASuccessInAnAutomaticPause().reason());
+    assertEquals(1, simulation.deliveries().size(), "only the pause is reported");
+    job.resume(null);
+    assertTrue(JobHealth.of(simulation.job("job")).isHealthy());
+    job.waitThrough(2);
+    job.work();
+    assertTrue(simulation.deliveries().getLast().target().payload().contains("recovered"));
+  }
+
+  @Test
+  void aSuccessEndsTheTroubleOfAPausedJobDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_5;
+    assertTrue(healthAfterASuccessInAnAutomaticPause().isHealthy());
   }
 
   @ParameterizedTest

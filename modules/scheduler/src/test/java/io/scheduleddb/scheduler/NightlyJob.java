@@ -14,6 +14,7 @@ import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.api.service.RedeliveryService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ final class NightlyJob {
 
   void resume(@Nullable Misfire policy) {
     simulation.askServices(services -> services.pauses().resume(ID, policy, null, ANY));
+  }
+
+  int backfill(Instant from) {
+    var request = new RedeliveryService.Backfill(from, simulation.now(), null, false, null);
+    return simulation.askServices(it -> it.redeliveries().backfill(ID, request, ANY)).taken();
   }
 
   PauseService.Forecast forecast() {

@@ -208,7 +208,9 @@ public enum LogFeature {
   /// the place of one that hasn't started.
   WAITING_TIMES(VERSION_2_0),
   /// A one-time job has one pending execution, and its executions wait for each other.
-  ONE_PENDING_EXECUTION(VERSION_2_0);
+  ONE_PENDING_EXECUTION(VERSION_2_0),
+  /// A job that the server has paused stays unhealthy until it is resumed, even after a success.
+  PAUSE_OUTLASTS_SUCCESS(VERSION_2_0);
 
   private final int since;
 

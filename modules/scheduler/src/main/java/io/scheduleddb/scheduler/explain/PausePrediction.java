@@ -43,7 +43,7 @@ record PausePrediction(
           case FIRE_ALL -> true;
           case FIRE_LAST ->
               dueTimes.span(job.spec(), due, lastCovered()).dues().size() == 1
-                  && !PauseRules.hasStandIn(job, due, reader);
+                  && !PauseRules.expectsStandIn(job, due, reader);
           case SKIP -> false;
         };
   }

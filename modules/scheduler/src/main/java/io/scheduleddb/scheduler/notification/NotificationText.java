@@ -49,14 +49,7 @@ record NotificationText(String title, String text) {
               name + " failed", subject + " failed" + inARow(failures) + why(execution));
       case MISSED, DROPPED ->
           new NotificationText(
-              name + " was missed",
-              subject
-                  + (missed > 1 ? " was due " + missed + " times from " : " was due at ")
-                  + JsonText.MILLIS.format(notification.place().due())
-                  + (job.spec().target() instanceof Target.Worker
-                      ? " and didn't run"
-                      : " and wasn't called")
-                  + why(execution));
+              name + " was missed", subject + missed(notification, job, execution, missed));
       case PAUSED ->
           new NotificationText(
               name + " is paused",
@@ -90,6 +83,19 @@ record NotificationText(String title, String text) {
       case COMPLETED ->
           new NotificationText(name + " is done", name + inParentheses(child(parent)) + " is done");
     };
+  }
+
+  private static String missed(
+      Notification notification, Job job, @Nullable Execution execution, int times) {
+    String due = JsonText.MILLIS.format(notification.place().due());
+    if (notification.place().due().isAfter(notification.at())) {
+      return " won't run at %s, and its new schedule has no other time left in that period"
+          .formatted(due);
+    }
+    return (times > 1 ? " was due " + times + " times from " : " was due at ")
+        + due
+        + (job.spec().target() instanceof Target.Worker ? " and didn't run" : " and wasn't called")
+        + why(execution);
   }
 
   /// Adds a stall that has followed a failure, because that sends no event of its own.

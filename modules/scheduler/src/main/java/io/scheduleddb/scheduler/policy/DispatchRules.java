@@ -344,7 +344,8 @@ public final class DispatchRules {
         job.spec().schedule().recurring()
                 && job.spec().retry().stopsAtNextExecution()
                 && job.spec().policies().overlap() != Policies.Overlap.ALLOW
-                && reader.notes().note(entry.job(), entry.due(), ExecutionNote.RETRY_WAS_HELD) != null
+                && reader.notes().note(entry.job(), entry.due(), ExecutionNote.RETRY_WAS_HELD)
+                    != null
                 && OverlapRules.yieldsToTrigger(entry, job, reader.notes())
                 && !calls.isInFlight(job.id(), entry.due())
             ? PauseRules.standIn(job, entry.due(), reader)
@@ -378,6 +379,9 @@ public final class DispatchRules {
     boolean isTakenUp =
         (calls.wasWithheld(entry) && job.spec().schedule().recurring())
             || entry.cause().equals(SlotEntry.Cause.DEFERRED);
+    if (scheduled && !isTakenUp && isSkippedByQueuePause(entry, job)) {
+      return misfires.inPausedQueue(entry, job, nominal, now);
+    }
     Misfire paused = scheduled ? job.missedAt(entry.due()) : null;
     DispatchDecision decision =
         paused != null
@@ -392,7 +396,7 @@ public final class DispatchRules {
         && job.wasPausedAt(entry.due())
         && job.pausePolicy() == Misfire.FIRE_LAST
         && log.has(LogFeature.PAUSES_FOLLOW_JOB)
-        && PauseRules.hasStandIn(job, entry.due(), reader)
+        && PauseRules.standIn(job, entry.due(), reader) != null
         && !wasTried(entry, job)) {
       return DispatchDecision.Skip.one(
           Outcome.MISSED,
@@ -401,6 +405,20 @@ public final class DispatchRules {
     }
     DispatchDecision overlap = overlap(entry, job, now);
     return overlap instanceof DispatchDecision.Deliver ? decision : overlap;
+  }
+
+  /// Returns whether `misfire_policy: skip` applies to a time that its queue's pause holds. In the
+  /// queue, it would only be waiting, which is no misfire.
+  private boolean isSkippedByQueuePause(SlotEntry entry, Job job) {
+    String name = job.spec().placement().queue();
+    Queue queue =
+        name != null
+                && job.spec().policies().misfire() == Misfire.SKIP
+                && entry.due().equals(job.nextDue())
+                && job.missedAt(entry.due()) == null
+            ? reader.queues().queue(name)
+            : null;
+    return queue != null && queue.paused();
   }
 
   private DispatchDecision overlap(SlotEntry entry, Job job, Instant now) {

@@ -87,6 +87,15 @@ public record MisfireRules(DueTimes dueTimes) {
             job, overload ? StoredReason.OVERLOAD.text() : "later than the misfire policy allows");
   }
 
+  /// Decides on a time under `misfire_policy: skip` whose queue is paused.
+  ///
+  /// @param nominal `now` minus the job's offset
+  DispatchDecision inPausedQueue(SlotEntry entry, Job job, Instant nominal, Instant now) {
+    return isBacklog(Duration.between(entry.due(), nominal))
+        ? missed(entry, job, Misfire.SKIP, nominal, "its queue was paused")
+        : new DispatchDecision.Later(now.plusSeconds(1));
+  }
+
   /// Returns the reason of the times that the policy of a recurring job's pause drops. Only those
   /// that nobody has asked to drop are reported.
   public static StoredReason pauseReason(Job job) {

@@ -10,41 +10,41 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides what a pause means for an execution that has a start time.
 public final class PauseRules {
-  /// How many of a job's newest executions [#hasStandIn] reads.
+  /// How many of a job's executions are searched for a stand-in.
   private static final int MAX_EXAMINED = 100;
 
   private PauseRules() {}
 
-  /// Returns whether a trigger during a recurring job's pause does the work of the time `due`: it
-  /// is later, has no payload of its own, and has succeeded or still can.
-  public static boolean hasStandIn(Job job, Instant due, JobStore.Reader reader) {
-    return standIn(job, due, reader) != null;
+  /// Returns whether a trigger [stands in][#standIn] for the time `due`, or will if it succeeds.
+  public static boolean expectsStandIn(Job job, Instant due, JobStore.Reader reader) {
+    return standIn(job, due, reader) != null
+        || (job.spec().schedule().recurring()
+            && OpenExecutions.of(reader, job.number()).regular().after(due).stream()
+                .limit(MAX_EXAMINED)
+                .anyMatch(open -> isPlainTrigger(job, open.due(), reader.notes())));
   }
 
-  /// Returns the scheduled time of the trigger for which [#hasStandIn] holds, or null.
+  /// Returns the scheduled time of a trigger that has done the work of a recurring job's time
+  /// `due`, or null. It came later, during a pause, had no payload of its own, and has succeeded.
   static @Nullable Instant standIn(Job job, Instant due, JobStore.Reader reader) {
     if (!job.spec().schedule().recurring()) {
       return null;
     }
-    Stream<Instant> open =
-        OpenExecutions.of(reader, job.number()).regular().after(due).stream()
-            .limit(MAX_EXAMINED)
-            .map(SlotEntry::due);
-    Stream<Instant> completed =
-        reader.executions(job.number(), null, MAX_EXAMINED).stream()
-            .filter(each -> each.due().isAfter(due) && each.outcome() == Outcome.COMPLETED)
-            .map(Execution::due);
-    return Stream.concat(open, completed)
-        .filter(each ->
-            reader.notes().note(job.number(), each, ExecutionNote.IGNORES_PAUSE) != null
-                && reader.notes().payload(job.number(), each) == null)
+    return reader.executions(job.number(), null, MAX_EXAMINED).stream()
+        .filter(each -> each.due().isAfter(due) && each.outcome() == Outcome.COMPLETED)
+        .map(Execution::due)
+        .filter(each -> isPlainTrigger(job, each, reader.notes()))
         .findFirst()
         .orElse(null);
+  }
+
+  private static boolean isPlainTrigger(Job job, Instant due, NoteStore.Reader notes) {
+    return notes.note(job.number(), due, ExecutionNote.IGNORES_PAUSE) != null
+        && notes.payload(job.number(), due) == null;
   }
 
   /// Returns whether its call must not start, although an earlier call of the attempt may have.

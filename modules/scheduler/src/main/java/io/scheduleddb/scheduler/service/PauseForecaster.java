@@ -58,7 +58,7 @@ record PauseForecaster(JobStore.Reader reader, DueTimes dueTimes, CommandChecks 
         });
     int total = held.kept().size() + held.dropped() + all.size();
     if (policy == Misfire.FIRE_LAST && all.size() < limit) {
-      running.removeIf(due -> PauseRules.hasStandIn(job, due, reader));
+      running.removeIf(due -> PauseRules.expectsStandIn(job, due, reader));
     }
     long max = job.spec().bounds().maxOccurrences();
     long room = max == 0 ? total : held.kept().size() + Math.max(0, max - job.executions() + 1);

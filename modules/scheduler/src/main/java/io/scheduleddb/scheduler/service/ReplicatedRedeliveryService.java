@@ -11,6 +11,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -259,8 +261,23 @@ public record ReplicatedRedeliveryService(
         job.spec(),
         () -> {
           Span all = span(job, backfill.from(), backfill.to(), limit);
+          requireNoneHeld(all);
           return backfill.again() ? all : withoutMovedRuns(requireHistory(all));
         });
+  }
+
+  /// Refuses times that a pause holds. A backfill leaves them to the schedule, which may drop them.
+  private static void requireNoneHeld(Span span) {
+    Job job = span.job;
+    Instant held = job.status() == JobStatus.PAUSED ? job.nextDue() : null;
+    if (held != null
+        && job.pausePolicy() != Misfire.FIRE_ALL
+        && span.times.stream().anyMatch(due -> !due.isBefore(held))) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT,
+          "job \"%s\" is paused, and its pause holds the times from %s on; to run them, resume it with misfire_policy fire_all, or backfill them after the resume"
+              .formatted(job.id(), held));
+    }
   }
 
   /// Refuses times that may have succeeded although the history no longer shows it. An old success
@@ -311,15 +328,25 @@ public record ReplicatedRedeliveryService(
   }
 
   /// Omits the times whose runs an earlier calendar had placed on other days, or an earlier
-  /// schedule at other times.
+  /// schedule at other times, and those for which a trigger has stood in.
   private Span withoutMovedRuns(Span span) {
     EarlyRunRules rules = new EarlyRunRules(dueTimes, commandClient.reader());
     Job unedited = span.job.withSpec(span.job.spec().withEdit(null));
     List<Instant> unmoved =
         span.times.stream().filter(due -> !rules.hasRunOnAnotherDay(unedited, due)).toList();
     PeriodRuns runs = new PeriodRuns(dueTimes, commandClient.reader(), span.job);
-    List<Instant> rest = unmoved.stream().filter(runs.doneAtAnotherTime().negate()).toList();
+    Predicate<Instant> isDone = runs.doneAtAnotherTime().or(due -> hadStandIn(span.job, due));
+    List<Instant> rest = unmoved.stream().filter(isDone.negate()).toList();
     return new Span(span.job, rest, span.next, span.completed + unmoved.size() - rest.size());
+  }
+
+  private boolean hadStandIn(Job job, Instant due) {
+    JobStore.Reader reader = commandClient.reader();
+    Execution missed =
+        reader.outcome(job.number(), due) == Outcome.MISSED
+            ? reader.execution(job.number(), due)
+            : null;
+    return missed != null && StoredReason.of(missed.reason()) == StoredReason.TRIGGERED_INSTEAD;
   }
 
   /// Returns how many times each scheduled time counts toward the limits of a request and a

@@ -55,6 +55,20 @@ final class HealthTransitions {
         !(isOrdered
             && event.cause().origin().isRedeliveryOrBackfill()
             && record.hasTroubleAfter(event.due()));
+    if (recovers && staysStopped(job, context)) {
+      HealthRecord stopped =
+          record
+              .succeeded(context.now())
+              .copy(it -> {
+                it.recoveredAt = record.recoveredAt();
+                it.unhealthySince = record.unhealthySince();
+                it.stall = record.stall();
+              });
+      Job after =
+          update(job, new Streak(Outcome.COMPLETED, 0, before.notified()), stopped, context);
+      reportSuccess(after, event, context);
+      return;
+    }
     // Every success restarts the count toward a pause.
     Job after =
         recovers
@@ -80,7 +94,21 @@ final class HealthTransitions {
           before.failures(),
           context);
     }
-    new PendingNotifications(after, context)
+    reportSuccess(after, event, context);
+  }
+
+  /// Returns whether the server has paused a job. A success then proves that its work can be done,
+  /// but `recovered` would hide that its schedule has stopped.
+  private static boolean staysStopped(Job job, ApplyContext context) {
+    Stall stall = job.healthRecord().stall();
+    return job.status() == JobStatus.PAUSED
+        && stall != null
+        && stall.reason() == JobHealth.Reason.PAUSED
+        && context.has(LogFeature.PAUSE_OUTLASTS_SUCCESS);
+  }
+
+  private static void reportSuccess(Job job, ExecutionEvents.Ended event, ApplyContext context) {
+    new PendingNotifications(job, context)
         .add(Notification.Kind.COMPLETED, event.due(), Outcome.COMPLETED, 0);
   }
 

@@ -194,7 +194,15 @@ final class ScenarioDriver {
     if (from.isBefore(now)) {
       boolean again = backfill.includesCompleted();
       var request = new RedeliveryService.Backfill(from, now, null, again, null);
-      node.tell(it -> it.redeliveries().backfill(JOB, request, ANY));
+      try {
+        node.tell(it -> it.redeliveries().backfill(JOB, request, ANY));
+      } catch (ProblemException refusal) {
+        // The times that a pause holds can be backfilled only after the resume.
+        if (String.valueOf(refusal.getMessage()).contains("its pause holds the times")) {
+          return;
+        }
+        throw refusal;
+      }
       journal.backfills.add(new AcceptedBackfill(now, cron, from, again, wasRefused));
     }
   }

@@ -69,6 +69,7 @@ public final class GateDetector implements Predicate<String> {
           "ExpiredPrefetchTest#itUsesAnAttemptDuringARollingUpgrade",
           "ExpiredPrefetchTest#theNewExclusionsWaitForARollingUpgrade",
           "ScheduleEditModelTest#anEditOnlyMovesTheNextTimeDuringARollingUpgrade",
+          "HeldTimesTest#aSuccessEndsTheTroubleOfAPausedJobDuringARollingUpgrade",
           "HeldTimesTest#aPauseFromBeforeTheUpgradeStillSkips",
           "HeldTimesTest#theOldestTimeRunsUnreportedDuringARollingUpgrade",
           "HeldTimesTest#aTriggerStandsInForNothingDuringARollingUpgrade",

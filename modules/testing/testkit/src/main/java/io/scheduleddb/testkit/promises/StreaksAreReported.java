@@ -47,7 +47,7 @@ final class StreaksAreReported extends Promise {
     private boolean endsWithSuccess;
 
     /// Whether its success repeats a run that may be older than a failure which the model can't
-    /// see.
+    /// see, or comes while the server may have paused the job.
     private boolean mayContinue;
 
     /// Whether the span before it may continue, so that its failures need no new notification.
@@ -95,8 +95,9 @@ final class StreaksAreReported extends Promise {
       span.endsWithSuccess = !isRemoved;
       span.mayContinue =
           !isRemoved
-              && FailureStreak.isRepetition(logged)
-              && (history.streak().hasUncertainFailures() || history.mayExpire());
+              && ((span.mayPause && history.mayBePaused())
+                  || (FailureStreak.isRepetition(logged)
+                      && (history.streak().hasUncertainFailures() || history.mayExpire())));
       Span next = new Span(index);
       next.isContinuation = span.mayContinue;
       next.mayPause = span.mayContinue && span.mayPause;
