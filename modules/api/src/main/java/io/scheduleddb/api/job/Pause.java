@@ -17,7 +17,7 @@ public record Pause(Instant until, @Nullable Misfire misfire, boolean followsJob
   public static final Instant OPEN = Instant.parse("9999-12-31T23:59:59.999Z");
 
   public Pause {
-    Invariant.check(misfire == null || !followsJob, "a pause has two policies", misfire);
+    Invariant.check(misfire == null || !followsJob, "a pause has two policies", until);
   }
 
   /// Creates a pause that doesn't follow its job.

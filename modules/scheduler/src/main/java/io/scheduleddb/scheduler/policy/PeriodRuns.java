@@ -17,6 +17,7 @@ import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -146,11 +147,11 @@ public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
     }
     LocalDate origin = all.date(all.origin(due));
     LocalDate day = all.date(due);
-    List<@Nullable Outcome> others =
-        Stream.concat(
-                outcomes(all, cadence.start(origin), cadence.end(origin), due),
-                day.equals(origin) ? Stream.empty() : outcomes(all, day, day.plusDays(1), due))
-            .toList();
+    List<@Nullable Outcome> others = new ArrayList<>();
+    outcomes(all, cadence.start(origin), cadence.end(origin), due).forEach(others::add);
+    if (!day.equals(origin)) {
+      outcomes(all, day, day.plusDays(1), due).forEach(others::add);
+    }
     ScheduleEdit.Run run = edit.lastRun();
     return others.isEmpty()
         ? isLeftOut

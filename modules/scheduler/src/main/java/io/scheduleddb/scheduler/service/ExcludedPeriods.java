@@ -59,7 +59,7 @@ final class ExcludedPeriods {
       }
       times.add(time);
     }
-    return times;
+    return List.copyOf(times);
   }
 
   private static boolean hasCalendar(JobDraft draft) {
