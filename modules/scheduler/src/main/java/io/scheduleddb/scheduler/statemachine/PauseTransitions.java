@@ -61,7 +61,10 @@ final class PauseTransitions {
       }
     }
     HealthRecord health = job.healthRecord().restarted();
-    if (!wasRunning && Objects.equals(job.pause(), next)) {
+    // A request that only inherits another's policy still gives the pause its own reason.
+    if (!wasRunning
+        && Objects.equals(job.pause(), next)
+        && (Objects.equals(next, pause.pause()) || (next != null && next.followsJob()))) {
       // A job that the server has paused counts as stalled. A user's pause shows that the stop is
       // intended, so it clears the stall.
       boolean isAcknowledged =
