@@ -118,7 +118,7 @@ class BackfillTest {
       String message = assertThrows(ProblemException.class, request).getMessage();
       assertTrue(message.contains("set from to " + in(120) + " or later"), message);
     }
-    assertEquals(1, plan(span(120, 121, null, false)).backfilled().taken());
+    assertEquals(new Backfilled(0, 1, null), plan(span(120, 121, null, false)).backfilled());
     assertEquals(calls, dues().size());
     assertEquals(new Backfilled(2, 0, null), backfill(span(60, 121, null, true)));
     advance(5);

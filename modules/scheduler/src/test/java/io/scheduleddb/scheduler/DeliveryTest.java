@@ -397,7 +397,7 @@ class DeliveryTest {
     simulation.advance(Duration.ofMinutes(2));
     assertNull(simulation.store().reader().job(new JobId("done")));
     assertEquals(JobStatus.PENDING, simulation.job("later").status());
-    assertEquals(List.of(), simulation.history("r"), "the ledger of a live job is cut as well");
+    assertEquals(1, simulation.history("r").size(), "a live job keeps only its latest execution");
   }
 
   /// A deposed leader may have decided to skip an execution that its successor delivers.

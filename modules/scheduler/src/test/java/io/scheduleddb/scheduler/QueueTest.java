@@ -305,7 +305,7 @@ class QueueTest {
   void aQueuedExecutionIsNotMissedUntilItIsTooOld() {
     pause(true);
     Policies policies =
-        new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
+        new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofMinutes(5), in(0), policies, Bounds.NONE)));
@@ -315,10 +315,8 @@ class QueueTest {
     pause(false);
     advanceTo(890);
     List<Execution> history = simulation.history("r");
-    assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.COMPLETED), simulation.outcomes("r"));
     assertEquals(in(300), history.getFirst().due());
-    assertEquals(
-        "an earlier execution was still waiting for queue \"mail\"", history.getLast().reason());
     advanceTo(899);
     pause(true);
     advanceTo(1_600);
@@ -340,7 +338,7 @@ class QueueTest {
     pause(true);
     Policies policies =
         new Policies(
-            Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(30), 0);
+            Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(30), 0);
     Bounds once = new Bounds(null, null, 1);
     simulation.apply(
         JobSamples.in(
@@ -355,13 +353,14 @@ class QueueTest {
   @Test
   void aJobCompletesWhenAPauseSkipsItsLastExecution() {
     pause(true);
-    Policies policies = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
+    Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     Bounds once = new Bounds(null, null, 1);
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, once)));
     advanceTo(15);
-    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
+    Pause skip = new Pause(Pause.OPEN, Misfire.SKIP);
+    simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of(), skip));
     simulation.apply(new PauseCommand.ResumeJob(new JobId("r"), in(20)));
     assertEquals(List.of(Outcome.SKIPPED), simulation.outcomes("r"));
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
@@ -228,7 +229,9 @@ class RetryTest {
   @Test
   void aTriggerReplacesAnExecutionInALongBackoff() {
     awayUntil(in(86_400 + 1_150));
-    create(HOUR.multipliedBy(24));
+    create(
+        JobSamples.draft("r", HOUR.multipliedBy(24), in(0), Bounds.NONE)
+            .with(JobSchema.MISFIRE_POLICY, Misfire.FIRE_LAST));
     simulation.sleep(HOUR.multipliedBy(24).minus(MINUTE));
     simulation.advance(MINUTE.multipliedBy(21));
     Execution open = execution(86_400);

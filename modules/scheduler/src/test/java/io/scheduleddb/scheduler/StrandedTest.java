@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -119,9 +118,7 @@ class StrandedTest {
     MovingZone.forget();
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(List.of(), simulation.outcomes("job"));
-    assertEquals(
-        HELD,
-        simulation.store().reader().entries(simulation.job("job").number()).getLast().state());
+    assertEquals(in(120), simulation.job("job").nextDue());
     assertEquals(JobStatus.PAUSED, simulation.job("job").status());
   }
 

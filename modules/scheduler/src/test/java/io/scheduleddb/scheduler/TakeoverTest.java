@@ -224,8 +224,8 @@ class TakeoverTest {
     return new PauseCommand.PauseJob(new JobId("job" + due), null, List.of());
   }
 
-  private static void resume(SimulatedCluster cluster, int due) {
-    apply(cluster, new PauseCommand.EndPause(new JobId("job" + due), null, Misfire.SKIP, null));
+  private static void resume(SimulatedCluster cluster, int due, Misfire policy) {
+    apply(cluster, new PauseCommand.EndPause(new JobId("job" + due), null, policy, null));
   }
 
   private static Command replacement(JobCommand.CreateJob job) {
@@ -238,7 +238,7 @@ class TakeoverTest {
     stopDuringPartition(three, due -> JobSamples.once("job" + due, in(due)), TakeoverTest::pause);
     for (int due = 10_200; due < 16_200; due += 200) {
       assertEquals(JobStatus.PAUSED, job(three, "job" + due).status());
-      resume(three, due);
+      resume(three, due, Misfire.FIRE_ALL);
       three.advance(SECOND);
       assertEquals(1, arrivals("job" + due).size());
       assertEquals(List.of(Outcome.COMPLETED), outcomes(three, "job" + due));
@@ -253,8 +253,8 @@ class TakeoverTest {
         three,
         due -> JobSamples.every("job" + due, interval, in(due).minus(interval)),
         TakeoverTest::pause);
-    resume(three, 10_200);
-    resume(three, 15_000);
+    resume(three, 10_200, Misfire.SKIP);
+    resume(three, 15_000, Misfire.SKIP);
     three.advance(SECOND);
     assertEquals(List.of(Outcome.MISSED, Outcome.COMPLETED), outcomes(three, "job10200"));
     assertEquals(List.of(Outcome.MISSED, Outcome.MISSED), outcomes(three, "job15000"));

@@ -118,8 +118,8 @@ class WorkerAvailabilityTest {
   }
 
   @Test
-  void aPausedQueueIsNoOutage() {
-    minutely(Misfire.SKIP, Overlap.ALLOW);
+  void aPausedQueueDoesNotMakeItsWorkersAbsent() {
+    minutely(Misfire.FIRE_LAST, Overlap.ALLOW);
     job.perform(Operation.PAUSE_QUEUE);
     observed.workUntil(220);
     job.perform(Operation.RESUME_QUEUE);

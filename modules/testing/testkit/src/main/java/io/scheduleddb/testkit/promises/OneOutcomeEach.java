@@ -29,6 +29,9 @@ final class OneOutcomeEach extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
+    if (history.mayPause(logged)) {
+      holding.add(history);
+    }
     if (logged.reply() instanceof Reply.Changed(Job job)) {
       if (job.status() != JobStatus.PAUSED) {
         holding.remove(history);
