@@ -199,7 +199,7 @@ class PhaseTableTest {
       case "Starts now" -> List.of("now");
       case "Moves", "Superseded" -> List.of("at the new time");
       case "Another starts now" -> Stream.concat(Stream.of("now"), usual.stream()).toList();
-      case "Another follows" -> Stream.concat(usual.stream(), usual.stream()).toList();
+      case "Another follows" -> Collections.nCopies(2, usual.getFirst());
       case "Another is scheduled" ->
           Stream.concat(usual.stream(), Stream.of("at the new time")).toList();
       default -> throw new AssertionError("unknown effect: " + effect);

@@ -305,7 +305,8 @@ class QueueTest {
   void aQueuedExecutionIsNotMissedUntilItIsTooOld() {
     pause(true);
     Policies policies =
-        new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
+        new Policies(
+            Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10), 0);
     simulation.apply(
         JobSamples.in(
             mail(), JobSamples.every("r", Duration.ofMinutes(5), in(0), policies, Bounds.NONE)));
