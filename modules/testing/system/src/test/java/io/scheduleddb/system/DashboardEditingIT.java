@@ -100,10 +100,10 @@ class DashboardEditingIT {
 
   @Test
   void aFixedHourDoesNotInheritTheDstRuleOfAnHourlyJob() throws Exception {
-    String hourly = "{\"cron_expression\":\"30 * * * *\",\"time_zone\":\"Europe/Berlin\"%s}";
+    String hourly = "{\"cron_expression\":\"30 * * * *\",\"time_zone\":\"Europe/Berlin\"";
     for (String stored : List.of("", ",\"dst_overlap\":\"twice\"")) {
       for (String payload : List.of("", PAYLOAD)) {
-        send("PUT", "/jobs/hourly", hourly.formatted(stored));
+        send("PUT", "/jobs/hourly", hourly + stored + "}");
         browser.open("jobs/hourly?edit=1").set("Cron expression", "30 2 * * *");
         browser.set("Payload", payload);
         save();
