@@ -1,12 +1,12 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
@@ -39,8 +39,8 @@ final class PausedJobsGetNoLease extends LeasePromise {
   @Override
   void changed(Command command, Reply reply) {
     switch (reply) {
-      case Reply.Placed(Job job, Instant due, var origin)
-          when origin == Origin.TRIGGERED && job.status() == JobStatus.PAUSED ->
+      case Reply.Placed(Job job, Instant due, _)
+          when command instanceof ManualRunCommand.TriggerJob && job.status() == JobStatus.PAUSED ->
           triggeredInPause.add(new ExecutionKey(job.number(), due));
       case Reply.Changed(Job job) when command instanceof PauseCommand ->
           triggeredInPause.removeIf(key -> key.job() == job.number());
