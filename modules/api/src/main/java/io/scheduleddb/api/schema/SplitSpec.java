@@ -61,7 +61,7 @@ public final class SplitSpec {
   }
 
   /// Returns, in hexadecimal, the two bytes that precede `on_failure` in a [#body]. A body without
-  /// them has no such rule, so a search needn't decode it.
+  /// them has no such rule, so a search doesn't need to decode it.
   public static String onFailureTag() {
     int tag = (JobSpecCodec.number(JobSchema.ON_FAILURE) << 3) | 2;
     return "%02x%02x".formatted((tag & 0x7f) | 0x80, tag >> 7);

@@ -299,7 +299,7 @@ final class DependentRunTransitions {
             ? new Cause(origin, null, lastAttempt(due), null)
             : RunBacklog.unblocked(job, run, signaled, context);
     if (hasExpired && cause.equals(Cause.SCHEDULE) && context.pausesFollowJobs()) {
-      // The pause doesn't cover this run, so its policy mustn't drop it.
+      // The pause doesn't cover this run, so its policy must not drop it.
       cause = Cause.DEFERRED;
     }
     if (uncertain) {
