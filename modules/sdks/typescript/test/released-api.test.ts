@@ -22,6 +22,8 @@ const COVERED = [
   /^Jobs has executions\(.*\): Listing<Execution>$/,
   /^Executions has redeliver\(ExecutionId, ReasonRequest\b/,
 ];
+/** Fields that the server no longer sends. The changelog must name each of them. */
+const REMOVED: Record<string, string> = { 'Placed has retry_pending?: boolean': '`retry_pending`' };
 
 function currentApi(): string[] {
   const output = `${PACKAGE}target/declarations`;
@@ -43,10 +45,16 @@ it('nothing released is removed or changed', () => {
   for (const release of readdirSync(RELEASED)) {
     const facts = readFileSync(`${RELEASED}/${release}`, 'utf8').trimEnd().split('\n');
     assert.ok(facts.length > 400, `recorded facts: ${facts.length}`);
-    const isExempt = (fact: string) => fact.startsWith(NOT_AN_INPUT) || COVERED.some((each) => each.test(fact));
+    const isExempt = (fact: string) =>
+      fact.startsWith(NOT_AN_INPUT) || fact in REMOVED || COVERED.some((each) => each.test(fact));
     const missing = facts.filter((fact) => !current.includes(fact) && !isExempt(fact));
     assert.ok(missing.length === 0, `removed or changed since ${release}:\n${missing.join('\n')}`);
   }
+});
+
+it('the changelog names every removed field', () => {
+  const changelog = readFileSync(`${PACKAGE}../../../CHANGELOG.md`, 'utf8');
+  for (const name of Object.values(REMOVED)) assert.ok(changelog.includes(name), name);
 });
 
 it('the covered signatures still compile', () => {
