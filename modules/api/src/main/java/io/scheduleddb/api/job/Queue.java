@@ -123,8 +123,8 @@ public record Queue(
     return new Queue(name, null, 0, 1, false, null);
   }
 
-  /// Returns the maximum number of concurrent executions with a key; 0 for no limit. That is 0 only
-  /// if [#keyConcurrency] is.
+  /// Returns the maximum number of concurrent executions with a key; 0 for no limit. Every rule about
+  /// a key depends on this, and not on [#keyConcurrency].
   public int concurrencyOf(@Nullable String key) {
     KeyOverrides.Limits own = keyOverrides.of(key);
     return own == null || own.concurrency() == 0 ? keyConcurrency : own.concurrency();

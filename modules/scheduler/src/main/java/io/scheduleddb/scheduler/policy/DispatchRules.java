@@ -248,7 +248,8 @@ public final class DispatchRules {
 
   private boolean hasLimitedKey(Job job) {
     Queue queue = reader.queues().queue(job.spec().placement().name());
-    return job.spec().placement().key() != null && (queue == null || queue.keyConcurrency() > 0);
+    String key = job.spec().placement().key();
+    return key != null && (queue == null || queue.concurrencyOf(key) > 0);
   }
 
   /// Returns false if the job's newest execution was triggered with an overlap policy other than

@@ -91,8 +91,7 @@ final class NewJobs {
     return spec.target() instanceof Target.Worker
         && spec.schedule() instanceof Schedule.Once(_, var debounce)
         && debounce == null
-        && (spec.placement().key() == null
-            || context.queues().settings(spec.placement().name()).keyConcurrency() == 0)
+        && context.queues().keyConcurrency(spec.placement()) == 0
         && spec.exclude().isNothing()
         && !spec.startOf(due).isAfter(context.now())
         && !MisfireRules.isBacklog(Duration.between(due, context.now()))

@@ -76,10 +76,11 @@ final class PrefetchRules {
   private static boolean isLimited(Job job, ApplyContext context) {
     QueuePlacement placement = job.spec().placement();
     Queue queue = context.queues().settings(placement.name());
+    String key = placement.key();
     return job.spec().schedule().recurring()
         || queue.concurrency() > 0
         || queue.rate() != null
-        || (placement.key() != null && (queue.keyConcurrency() > 0 || queue.keyRate() != null))
+        || (key != null && (queue.concurrencyOf(key) > 0 || queue.rateOf(key) != null))
         || context.quota(job.id().namespace()).limitsCalls();
   }
 

@@ -108,7 +108,7 @@ final class RefusedSteps {
     LeaseLimits limits = leases.limits(queue, context.quota(NamespaceName.of(queue)));
     return (key != null
             && freesKey
-            && context.queues().settings(queue).keyConcurrency() > 0
+            && context.queues().settings(queue).concurrencyOf(key) > 0
             && !context.writer().queues().first(queue, key, QueueTicket.Stage.KEY, 1).isEmpty())
         || leases.firstReady(queue) != null
         || (limits.namespace().room() <= 0

@@ -69,8 +69,7 @@ final class Suspensions {
 
     boolean keepsKey =
         snooze != null
-            && ticket.placement().jobKey() != null
-            && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0
+            && context.queues().keyConcurrency(ticket.placement()) > 0
             && !QueueTickets.releasesKey(ticket, context)
             && !mayAwaitChildren(steps, context);
     context.putTicket(

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine.core;
 
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.TurnStore.QueueState;
 import java.util.HashMap;
@@ -23,6 +24,12 @@ public final class QueueCache {
   public Queue settings(String name) {
     return settings.computeIfAbsent(
         name, _ -> Objects.requireNonNullElse(store.settings().queue(name), Queue.unlimited(name)));
+  }
+
+  /// Returns [Queue#concurrencyOf] the key of a placement, or 0 if it has no key.
+  public int keyConcurrency(QueuePlacement placement) {
+    String key = placement.jobKey();
+    return key == null ? 0 : settings(placement.name()).concurrencyOf(key);
   }
 
   /// Called when the stored settings of a queue have changed.

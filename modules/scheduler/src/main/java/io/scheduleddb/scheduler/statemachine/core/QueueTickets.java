@@ -52,8 +52,7 @@ public final class QueueTickets {
   public static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
-      if (ticket.placement().jobKey() == null
-          || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0
+      if (context.queues().keyConcurrency(ticket.placement()) == 0
           || releasesKey(ticket, context)) {
         context.writer().queues().remove(ticket);
       } else {
@@ -94,9 +93,7 @@ public final class QueueTickets {
 
   /// Returns whether an execution has a concurrency key for which others must wait.
   public static boolean hasLimitedKey(QueueTicket ticket, ApplyContext context) {
-    return ticket.stage().hasKey()
-        && ticket.placement().jobKey() != null
-        && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0;
+    return ticket.stage().hasKey() && context.queues().keyConcurrency(ticket.placement()) > 0;
   }
 
   /// Passes the queue position of a replaced execution to its replacement. Otherwise, a job whose

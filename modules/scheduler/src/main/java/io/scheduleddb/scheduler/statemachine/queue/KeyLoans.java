@@ -44,7 +44,8 @@ record KeyLoans(Queue queue, ApplyContext context) {
   /// Assigns a ticket at the stage `KEY` to the nearest open ancestor that holds the same key, if
   /// it has one.
   QueueTicket assign(QueueTicket waiting) {
-    Job job = queue.keyConcurrency() == 0 ? null : context.writer().job(waiting.job());
+    boolean isLimited = queue.concurrencyOf(waiting.placement().key()) > 0;
+    Job job = isLimited ? context.writer().job(waiting.job()) : null;
     ParentLink link = job == null ? null : StepRecords.parentOf(context.notes(), job);
     if (link == null) {
       return waiting;

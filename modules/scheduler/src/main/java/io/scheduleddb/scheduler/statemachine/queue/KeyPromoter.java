@@ -202,7 +202,7 @@ public final class KeyPromoter {
   }
 
   private boolean offersEachHandler(String key) {
-    return queue.keyConcurrency() == 0 && !QueuePlacement.isSharedTurn(key) && hasHandlerTurns();
+    return queue.concurrencyOf(key) == 0 && !QueuePlacement.isSharedTurn(key) && hasHandlerTurns();
   }
 
   private boolean hasHandlerTurns() {

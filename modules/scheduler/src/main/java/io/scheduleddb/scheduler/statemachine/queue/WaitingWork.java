@@ -196,8 +196,7 @@ public final class WaitingWork {
     }
     Instant now = context.now();
     boolean isAbsent =
-        (ticket.stage().hasKey()
-                || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0)
+        (ticket.stage().hasKey() || context.queues().keyConcurrency(ticket.placement()) == 0)
             // Polls aren't logged during a storage hold, so every worker seems absent.
             && !context.writer().storageHold().lastsThrough(now)
             && absent.contains(new QueueHandler(ticket.placement().name(), handler));

@@ -60,7 +60,8 @@ final class KeysTakeTurns extends OrderPromise {
           "a throttled key is at the front of its queue",
           ticket);
     } else if (ticket.stage() == QueueTicket.Stage.TURN
-        || (ticket.stage() == QueueTicket.Stage.KEY && step.queue().keyConcurrency() == 0)) {
+        || (ticket.stage() == QueueTicket.Stage.KEY
+            && step.queue().concurrencyOf(ticket.placement().key()) == 0)) {
       check(
           step.tickets().stream()
               .anyMatch(other ->

@@ -33,7 +33,10 @@ final class NewWorkIsQueuedWhenDue extends LeasePromise {
               && !due.plus(MISFIRE_GRACE).isBefore(entry.time())
               && debounce == null
               && (job.spec().placement().key() == null
-                  || model.queue(job.spec().placement().name()).keyConcurrency() == 0)
+                  || model
+                          .queue(job.spec().placement().name())
+                          .concurrencyOf(job.spec().placement().key())
+                      == 0)
               && !model.deliveriesPaused
               && LogFeature.QUEUED_AT_CREATION.isIn(entry.format());
       boolean isQueued =

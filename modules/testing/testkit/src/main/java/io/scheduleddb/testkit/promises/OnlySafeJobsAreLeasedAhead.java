@@ -40,9 +40,9 @@ final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
       return;
     }
     Queue queue = model.queue(lease.spec.placement().name());
+    String key = lease.spec.placement().key();
     boolean isKeyLimited =
-        lease.spec.placement().key() != null
-            && (queue.keyConcurrency() > 0 || queue.keyRate() != null);
+        key != null && (queue.concurrencyOf(key) > 0 || queue.rateOf(key) != null);
     check(
         queue.concurrency() == 0
             && queue.rate() == null

@@ -19,8 +19,8 @@ final class PrioritiesAreStrict extends OrderPromise {
     for (QueueTicket waiting : step.stillWaiting()) {
       boolean isUnlimited =
           waiting.placement().jobKey() == null
-              || (queue.keyConcurrency() == 0
-                  && queue.keyRate() == null
+              || (queue.concurrencyOf(waiting.placement().key()) == 0
+                  && queue.rateOf(waiting.placement().key()) == null
                   && waiting.work() != null
                   && !isKeyHeld(waiting, store));
       if (waiting.isPromoted() || (isUnlimited && !followsUnqueued(waiting, step))) {

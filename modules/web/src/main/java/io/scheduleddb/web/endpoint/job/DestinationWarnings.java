@@ -33,7 +33,11 @@ final class DestinationWarnings {
   private record Place(String queue, @Nullable String handler) {}
 
   private record Move(
-      Place from, Place to, boolean mayKeepHandler, boolean hasKey, List<String> lostSettings) {}
+      Place from,
+      Place to,
+      boolean mayKeepHandler,
+      boolean hasLimitedKey,
+      List<String> lostSettings) {}
 
   /// Notes where the jobs are, before they are changed. Other actions have no such warnings.
   DestinationWarnings(ApiRequest request, BulkForm form, List<JobId> ids) {
@@ -56,12 +60,13 @@ final class DestinationWarnings {
           new Place(
               form.queue() == null ? from.queue : request.namespace().qualify(form.queue()),
               form.handler() == null ? from.handler : form.handler());
+      String key = job.spec().placement().key();
       return new Move(
           from,
           to,
           !Objects.equals(from.handler, to.handler)
               && request.parts().services().steps().mayStoreFirstStep(job),
-          job.spec().placement().key() != null,
+          key != null && settings(from).concurrencyOf(key) > 0,
           InheritedSettings.lost(job.spec(), settings(from), settings(to)));
     } catch (ProblemException e) {
       return null; // The change reports the problem.
@@ -115,7 +120,7 @@ final class DestinationWarnings {
       lost.add("pause");
     }
     // Each queue has its own keys, so a moved job can run alongside the holder of its key.
-    if (move.hasKey && from.keyConcurrency() > 0 && !move.from.queue.equals(move.to.queue)) {
+    if (move.hasLimitedKey && !move.from.queue.equals(move.to.queue)) {
       lost.add("concurrency keys");
     }
     return lost.isEmpty()

@@ -126,7 +126,7 @@ public final class DraftReview {
     if (queue == null
         || !draft.get(JobSchema.HOLD_KEY, false)
         || draft.get(JobSchema.CONCURRENCY_KEY) == null
-        || queues.settings(queue).keyConcurrency() > 0) {
+        || queues.settings(queue).concurrencyOf(draft.get(JobSchema.CONCURRENCY_KEY)) > 0) {
       return List.of();
     }
     return List.of(
