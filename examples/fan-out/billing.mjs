@@ -11,7 +11,8 @@ export function billing(shop) {
   return {
     async nightly(job) {
       const customers = await job.step("list", () => shop.customers());
-      const group = await job.children("charges", customers.map((id) => ({ key: id, handler: "charge", payload: id })));
+      const charges = customers.map((id) => ({ key: id, handler: "charge", payload: id }));
+      const group = await job.children("charges", charges, { timeout: "6h" });
       group.throwIfIncomplete();
       await job.step("report", async ({ idempotencyKey }) => {
         let total = 0;

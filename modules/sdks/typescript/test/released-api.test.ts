@@ -23,7 +23,10 @@ const COVERED = [
   /^Executions has redeliver\(ExecutionId, ReasonRequest\b/,
 ];
 /** Fields that the server no longer sends. The changelog must name each of them. */
-const REMOVED: Record<string, string> = { 'Placed has retry_pending?: boolean': '`retry_pending`' };
+const REMOVED: Record<string, string> = {
+  'Placed has retry_pending?: boolean': '`retry_pending`',
+  'GrantedLease has hold_key_unset?: boolean': '`hold_key_unset`',
+};
 
 function currentApi(): string[] {
   const output = `${PACKAGE}target/declarations`;

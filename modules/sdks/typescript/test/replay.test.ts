@@ -13,7 +13,6 @@ import {
   type JobRequest,
   type LeasedJob,
   type Middleware,
-  ScheduledDb,
   type WorkerOptions,
 } from '../src/index.js';
 import { lostParts } from '../src/replay/stored-errors.js';
@@ -541,21 +540,12 @@ describe('long jobs', () => {
     assert.deepEqual(seen, [false, true, false]);
   });
 
-  it('a worker warns once if a job with a key waits without having chosen to hold it', async (t) => {
-    const warnings: string[] = [];
-    const seen = new Set<string>();
-    const handler: Handler = (job) => seen.add(`${job.concurrencyKey} ${job.priority}`) && job.sleep('a', '1s');
-    const db = new ScheduledDb({ url: node().url, onWarning: (message) => warnings.push(message) });
-    const worker = db.work('q', { run: handler, chosen: handler });
-    t.after(() => worker.stop());
-    await worker.ready;
-    const fields = { concurrency_key: 'k', priority: 7 };
-    await Promise.all([create('a', fields), create('b', fields)]);
-    await create('c', { ...fields, handler: 'chosen', hold_key: false });
+  it('a handler sees the key and the priority of its job', async () => {
+    const seen: string[] = [];
+    await node().work('q', { run: (job) => void seen.push(`${job.concurrencyKey} ${job.priority}`) }, QUIET);
+    await create('a', { concurrency_key: 'k', priority: 7 });
     await node().advance('1m');
-    await worker.stop();
-    assert.match(warnings.join('\n'), /^The handler "run" .*hold_key[^\n]*$/);
-    assert.deepEqual([...seen], ['k 7']);
+    assert.deepEqual(seen, ['k 7']);
   });
 
   it('a rate limit can hold all keys of a fair queue', async () => {

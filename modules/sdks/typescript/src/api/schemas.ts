@@ -1290,11 +1290,6 @@ export interface GrantedLease {
   priority?: number;
   /** The concurrency key of the job, if it has one */
   concurrency_key?: string;
-  /**
-   * Present and true if the poll was `resumable`, a wait would release a limited concurrency key, and the job has no
-   * `hold_key`
-   */
-  hold_key_unset?: boolean;
 }
 
 /** A sleep has `name` with `delay` or `until`, a group has `children`, and an event has `event` and `timeout` */

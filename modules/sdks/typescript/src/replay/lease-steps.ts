@@ -223,13 +223,6 @@ export class LeaseSteps {
     }
     await this.pass.suspender.beforeReport();
     await this.#caught.onSuspension(calls);
-    if (this.host.lease.hold_key_unset && calls.some((call) => call.wait)) {
-      this.host.handler.warnOnce(
-        'key',
-        'waits while its job has a concurrency key, so other jobs with that key can run in between; ' +
-          'set hold_key to true to keep the key, or to false to accept this',
-      );
-    }
     this.#isReported = true;
     return this.#waits.suspension(calls);
   }

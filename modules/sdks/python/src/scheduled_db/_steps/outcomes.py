@@ -38,11 +38,6 @@ def suspension_report(handler_pass: HandlerPass) -> Json:
             f'snoozes after the step "{revoked[0][0]}" has failed and later steps have run. That step will run again, '
             "but no stored step will. If the later steps replace it, use try_step and catch StepFailedError"
         )
-    if waiting and handler_pass.lease.granted.get("hold_key_unset"):
-        handler_pass.warn(
-            "waits while its job has a concurrency key, so other jobs with that key can run in between; "
-            "set hold_key to True to keep the key, or to False to accept this"
-        )
     delay = next(iter(delays), None)
     waits = list(waits_of(waiting).values())
     marks = sorted(handler_pass.journal.marks.unsent) or None

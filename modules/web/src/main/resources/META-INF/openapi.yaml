@@ -5073,7 +5073,6 @@ components:
         at_most_once: {type: boolean, description: 'Present and true if the job has this `delivery`, which rules out steps and waits'}
         priority: {type: integer, format: int32, description: 'The priority of the job. Its children inherit it'}
         concurrency_key: {type: string, description: 'The concurrency key of the job, if it has one'}
-        hold_key_unset: {type: boolean, description: 'Present and true if the poll was `resumable`, a wait would release a limited concurrency key, and the job has no `hold_key`'}
     LeasePage:
       type: object
       additionalProperties: true

@@ -12,8 +12,7 @@ import { COMMON_FIELDS, FIELD_ORDER, SCHEDULES, SECTION_FIELDS, TARGETS } from '
 const SECTION_NOTES = {
   'Retries and timeouts': html`
     <small class="wide">
-      Without a retry policy, a job normally gets 14 attempts over up to three days. The defaults below apply once you
-      set more than a maximum age or backoff. The preview shows the result.
+      By default, a job gets 14 attempts over up to three days. The preview shows the result of your changes.
     </small>`,
   Authentication: html`
     <small class="wide">

@@ -35,7 +35,7 @@ const PRESENTATION = {
   oidc_audience: { label: 'OIDC audience', mono: true },
   oauth2: { label: 'OAuth 2.0' },
   retry: { label: 'Retry policy' },
-  'retry.on': { label: 'Retry on', placeholder: 'default 404 500-504' },
+  'retry.on': { label: 'Retry on', placeholder: 'default 409 500-504' },
   'retry.jitter': { label: 'Backoff jitter' },
   'retry.until_next_execution': { label: 'Stop at the next execution' },
   'retry.after_shutdown': { label: 'Repeat after a worker\'s shutdown' },

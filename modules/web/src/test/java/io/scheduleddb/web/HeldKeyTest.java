@@ -28,14 +28,10 @@ final class HeldKeyTest {
   }
 
   @Test
-  void aLeaseSaysWhetherTheJobHasChosen() {
-    assertEquals(
-        "true 'k' 5",
-        at(worker.start("a", KEY), "/hold_key_unset", "/concurrency_key", "/priority"));
-    assertEquals(
-        "-", at(worker.start("b", ",'concurrency_key':'b','hold_key':false"), "/hold_key_unset"));
+  void aLeaseNamesItsKeyAndOnlyAWorkersJobCanChooseToHoldIt() {
+    assertEquals("'k' 5", at(worker.start("a", KEY), "/concurrency_key", "/priority"));
+    worker.start("b", ",'concurrency_key':'b','hold_key':false");
     assertEquals("false", at(http.get("/jobs/b"), "/hold_key"));
-    assertEquals("-", at(worker.start("c", ""), "/hold_key_unset"));
     http.send(
         400, "POST", "/jobs", "{'delay':'1s','webhook_url':'http://a.test/','hold_key':true}");
   }

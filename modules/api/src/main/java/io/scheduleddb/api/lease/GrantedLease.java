@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// @param failures how many earlier attempts count toward the retry policy
 /// @param isAtMostOnce whether the job's delivery rules out steps and waits
 /// @param placement the job's queue, priority and concurrency key
-/// @param isHoldKeyUnset whether a wait would release a limited key, without the job having chosen
 public record GrantedLease(
     String token,
     JobId job,
@@ -42,8 +41,7 @@ public record GrantedLease(
     boolean isLastAttempt,
     int failures,
     boolean isAtMostOnce,
-    QueuePlacement placement,
-    boolean isHoldKeyUnset) {
+    QueuePlacement placement) {
 
   @Override
   public String toString() {

@@ -11,8 +11,6 @@ import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The `apply` command, which updates the server to match a set of files.
@@ -74,7 +72,6 @@ public final class ApplyCommand {
       terminal.progress("Applying", i, changes.size());
       apply(changes.get(i));
     }
-    warnOfOutdatedRetries(changes);
     if (dryRun && !obsolete.isEmpty()) {
       pruning.previewDeletion(obsolete);
     }
@@ -120,27 +117,6 @@ public final class ApplyCommand {
       String reason = e.isChanged() ? "modified concurrently by another client" : e.detail();
       terminal.say(change.resource().title() + ": " + reason);
     }
-  }
-
-  /// A job's default retries depend on its queue, but the plan has compared the jobs under the
-  /// queue's old settings.
-  private void warnOfOutdatedRetries(List<Change> changes) {
-    Set<String> queues =
-        changes.stream()
-            .filter(Change::altersDefaultRetries)
-            .map(each -> each.resource().name())
-            .collect(Collectors.toSet());
-    changes.stream()
-        .filter(each -> !each.isNeeded())
-        .map(each -> each.resource().body())
-        .filter(job -> job.containsKey("concurrency_key") && !job.containsKey("retry"))
-        .map(job -> JsonFields.text(job, "queue"))
-        .filter(queues::contains)
-        .distinct()
-        .forEach(queue ->
-            terminal.say(
-                "Warning: apply the files once more to give their unchanged jobs the new default retries of queue/"
-                    + queue));
   }
 
   private boolean pauses(Change change) {

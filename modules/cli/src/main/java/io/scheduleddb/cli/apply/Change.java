@@ -57,18 +57,6 @@ record Change(
     return differences().isEmpty() && !relinks ? "unchanged" : "changed";
   }
 
-  /// Returns whether a queue's keys start or stop holding back jobs during a backoff.
-  boolean altersDefaultRetries() {
-    return resource.kind() == Resource.Kind.QUEUE
-        && before != null
-        && holdsKeys(before) != holdsKeys(after);
-  }
-
-  private static boolean holdsKeys(JsonObject queue) {
-    return JsonFields.number(queue, "key_concurrency") > 0
-        && !JsonFields.text(queue, "key_backoff").equals("release");
-  }
-
   boolean isNeeded() {
     return !verb().equals("unchanged");
   }

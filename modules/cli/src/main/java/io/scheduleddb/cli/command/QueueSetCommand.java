@@ -57,7 +57,7 @@ final class QueueSetCommand {
             "how long successful jobs are kept, or none for the cluster's retention")
         .examples(
             "scheduled-db queues set mail --concurrency 10 --rate 600/1m",
-            "scheduled-db queues set crm --order fair --key-concurrency 2 --key-rate 5/s --key-backoff release",
+            "scheduled-db queues set crm --order fair --key-concurrency 2 --key-rate 5/s",
             "scheduled-db queues set crm --key acme --key-concurrency 20 --key-rate 50/s")
         .runsAgainstServer(QueueSetCommand::run);
   }

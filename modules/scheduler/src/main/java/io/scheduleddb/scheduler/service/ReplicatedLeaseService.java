@@ -7,9 +7,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseLimits;
@@ -199,16 +197,7 @@ public final class ReplicatedLeaseService implements LeaseService {
         entry != null && retries.isLastAttempt(job.spec(), entry, leasedAt),
         entry == null ? 0 : retries.failuresWith(entry, leasedAt) - 1,
         job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE,
-        job.spec().placement(),
-        isResumable && isHoldKeyUnset(job.spec()));
-  }
-
-  private boolean isHoldKeyUnset(JobSpec spec) {
-    if (spec.placement().key() == null || spec.policies().holdKey() != null) {
-      return false;
-    }
-    Queue queue = reader.queues().queue(spec.placement().name());
-    return queue == null || queue.ordersKeys();
+        job.spec().placement());
   }
 
   private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {

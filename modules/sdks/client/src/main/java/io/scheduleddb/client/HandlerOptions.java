@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerOptions {
   private static final int UNLIMITED = Integer.MAX_VALUE;
   private static final HandlerOptions NONE =
-      new HandlerOptions(null, List.of(), UNLIMITED, UNLIMITED, null, null);
+      new HandlerOptions(null, List.of(), UNLIMITED, UNLIMITED, null, null, null);
 
   private final @Nullable String queue;
   private final List<String> previousQueues;
   private final int concurrency;
   private final int maxAttempts;
+  private final @Nullable Duration giveUpAfter;
   private final @Nullable Duration workTimeout;
   private final @Nullable Boolean holdKey;
 
@@ -30,12 +32,14 @@ public final class HandlerOptions {
       List<String> previousQueues,
       int concurrency,
       int maxAttempts,
+      @Nullable Duration giveUpAfter,
       @Nullable Duration workTimeout,
       @Nullable Boolean holdKey) {
     this.queue = queue;
     this.previousQueues = previousQueues;
     this.concurrency = concurrency;
     this.maxAttempts = maxAttempts;
+    this.giveUpAfter = giveUpAfter;
     this.workTimeout = workTimeout;
     this.holdKey = holdKey;
   }
@@ -48,13 +52,20 @@ public final class HandlerOptions {
   /** Returns a copy with a queue, from which the handler gets jobs in addition to the worker's. */
   public HandlerOptions withQueue(String name) {
     return new HandlerOptions(
-        Names.queue(name), previousQueues, concurrency, maxAttempts, workTimeout, holdKey);
+        Names.queue(name),
+        previousQueues,
+        concurrency,
+        maxAttempts,
+        giveUpAfter,
+        workTimeout,
+        holdKey);
   }
 
   /** Returns a copy that also runs the jobs that remain in these queues. */
   public HandlerOptions withPreviousQueues(String... names) {
     List<String> checked = Arrays.stream(names).map(name -> Names.queue(name)).toList();
-    return new HandlerOptions(queue, checked, concurrency, maxAttempts, workTimeout, holdKey);
+    return new HandlerOptions(
+        queue, checked, concurrency, maxAttempts, giveUpAfter, workTimeout, holdKey);
   }
 
   /** Returns a copy that uses at most this many of the worker's slots. */
@@ -62,7 +73,8 @@ public final class HandlerOptions {
     if (slots < 1) {
       throw new IllegalArgumentException("concurrency is " + slots + "; expected at least 1");
     }
-    return new HandlerOptions(queue, previousQueues, slots, maxAttempts, workTimeout, holdKey);
+    return new HandlerOptions(
+        queue, previousQueues, slots, maxAttempts, giveUpAfter, workTimeout, holdKey);
   }
 
   /** Returns a copy whose failures are final from this attempt on, even if the job allows more. */
@@ -70,7 +82,21 @@ public final class HandlerOptions {
     if (attempts < 1 || attempts > 100) {
       throw new IllegalArgumentException("maxAttempts is " + attempts + "; expected 1 to 100");
     }
-    return new HandlerOptions(queue, previousQueues, concurrency, attempts, workTimeout, holdKey);
+    return new HandlerOptions(
+        queue, previousQueues, concurrency, attempts, giveUpAfter, workTimeout, holdKey);
+  }
+
+  /**
+   * Returns a copy with a default for {@link RetryPolicy#giveUpAfter}. Unlike the limits, it
+   * reaches only children and the jobs passed to {@link #applyTo}, because the server enforces it.
+   */
+  public HandlerOptions withGiveUpAfter(Duration length) {
+    if (length.toSeconds() < 1 || length.compareTo(Duration.ofDays(365)) > 0) {
+      throw new IllegalArgumentException(
+          "giveUpAfter is " + length + "; expected 1 second to 365 days");
+    }
+    return new HandlerOptions(
+        queue, previousQueues, concurrency, maxAttempts, length, workTimeout, holdKey);
   }
 
   /** Returns a copy that is stopped after this time, even if the job allows more. */
@@ -79,7 +105,8 @@ public final class HandlerOptions {
       throw new IllegalArgumentException(
           "workTimeout is " + timeout + "; expected 1 second to 30 days");
     }
-    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, timeout, holdKey);
+    return new HandlerOptions(
+        queue, previousQueues, concurrency, maxAttempts, giveUpAfter, timeout, holdKey);
   }
 
   /**
@@ -87,12 +114,13 @@ public final class HandlerOptions {
    * only children and the jobs passed to {@link #applyTo}, because the server enforces it.
    */
   public HandlerOptions withHoldKey(boolean holds) {
-    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, workTimeout, holds);
+    return new HandlerOptions(
+        queue, previousQueues, concurrency, maxAttempts, giveUpAfter, workTimeout, holds);
   }
 
   /**
-   * Gives a job the handler's queue, attempts, timeout and key policy, except for those that it
-   * sets itself.
+   * Gives a job the handler's queue, retry limits, timeout and key policy, except for the fields
+   * that it sets itself.
    */
   public void applyTo(NewJob job) {
     addDefaults(job.fields());
@@ -103,13 +131,28 @@ public final class HandlerOptions {
       fields.putIfAbsent("queue", queue);
     }
     if (maxAttempts != UNLIMITED) {
-      fields.putIfAbsent("retry", Map.of("max_attempts", maxAttempts));
+      addRetryDefault(fields, "max_attempts", maxAttempts);
+    }
+    if (giveUpAfter != null) {
+      addRetryDefault(fields, "give_up_after", giveUpAfter.toString());
     }
     if (workTimeout != null) {
       fields.putIfAbsent("work_timeout", workTimeout.toString());
     }
     if (holdKey != null) {
       fields.putIfAbsent("hold_key", holdKey);
+    }
+  }
+
+  /** Copies the job's policy, because other jobs can share it. */
+  private static void addRetryDefault(
+      Map<String, @Nullable Object> fields, String name, Object value) {
+    Object own = fields.get("retry");
+    Object policy = own instanceof JsonObject json ? json.asMap() : own == null ? Map.of() : own;
+    if (policy instanceof Map<?, ?> stated) {
+      Map<Object, @Nullable Object> retry = new LinkedHashMap<>(stated);
+      retry.putIfAbsent(name, value);
+      fields.put("retry", retry);
     }
   }
 

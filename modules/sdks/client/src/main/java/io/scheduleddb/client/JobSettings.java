@@ -259,7 +259,8 @@ public abstract class JobSettings<T extends JobSettings<T>> {
 
   /**
    * Sets whether an execution keeps its {@link #concurrencyKey} while it sleeps or waits, and lends
-   * it to its own descendants. By default, it releases the key, and the worker logs a warning.
+   * it to its own descendants. By default, it keeps a key with a limit of one. With false, it
+   * releases the key during waits. With true, it also keeps its share of a higher limit.
    */
   public T holdKey(boolean holds) {
     return set("hold_key", holds);

@@ -42,7 +42,7 @@ final class LeaseSteps {
     LeaseHost host =
         new LeaseHost(lease.string("handler").orElse(""), state, requests, origin.warnings());
     this.pass = new HandlerPass(lease.asMap(), host, threads);
-    this.waits = new LeaseWaits(lease, origin, host, pass, threads);
+    this.waits = new LeaseWaits(origin, host, pass, threads);
     this.state = state;
     this.codec = origin.namespaced().codec();
     lease.objects("steps").stream()

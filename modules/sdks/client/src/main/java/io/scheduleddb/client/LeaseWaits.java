@@ -29,19 +29,12 @@ final class LeaseWaits {
   /** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
   private static final long SNOOZE_MS_PER_CHILD = 10;
 
-  private final JsonObject lease;
   private final StepOrigin origin;
   private final LeaseHost host;
   private final HandlerPass pass;
   private final HandlerThreads threads;
 
-  LeaseWaits(
-      JsonObject lease,
-      StepOrigin origin,
-      LeaseHost host,
-      HandlerPass pass,
-      HandlerThreads threads) {
-    this.lease = lease;
+  LeaseWaits(StepOrigin origin, LeaseHost host, HandlerPass pass, HandlerThreads threads) {
     this.origin = origin;
     this.host = host;
     this.pass = pass;
@@ -72,7 +65,6 @@ final class LeaseWaits {
             .awaitEvent(
                 name,
                 limit,
-                this::warnOfKey,
                 entry ->
                     EventResult.<T>of(
                         new Step(JsonObject.of(entry)), type, origin.namespaced().codec())));
@@ -88,8 +80,7 @@ final class LeaseWaits {
 
   private AnyEvent anyEvent(String name, List<String> events, Map<String, Object> end) {
     Step winner =
-        interruptible(
-                () -> pass.choices().awaitAny(name, List.copyOf(events), end, this::warnOfKey))
+        interruptible(() -> pass.choices().awaitAny(name, List.copyOf(events), end))
             .map(entry -> new Step(JsonObject.of(entry)))
             .orElse(null);
     return new AnyEvent(name, events, winner, origin.namespaced().codec());
@@ -154,16 +145,7 @@ final class LeaseWaits {
     }
   }
 
-  private void warnOfKey() {
-    if (lease.bool("hold_key_unset").orElse(false)) {
-      host.warn(
-          "key",
-          "waits while its job has a concurrency key, so other jobs with that key can run in between; set holdKey to true to keep the key, or to false to accept this");
-    }
-  }
-
   private PendingWait stored(String nameField, StepId id, String field, @Nullable Object value) {
-    warnOfKey();
     Map<String, Object> fields = id.fields(nameField);
     if (value != null) {
       fields.put(field, value.toString());

@@ -74,8 +74,8 @@ public final class QueueLimits {
   }
 
   /**
-   * Lets a key's other jobs run while one of them waits to retry. Keys then promise no order, and
-   * jobs that are stored afterward get the default retries. It needs a {@link #fair} queue.
+   * Lets a key's other jobs run while one of them waits to retry, even if the key's limit is one.
+   * Keys then promise no order. It needs a {@link #fair} queue.
    */
   public QueueLimits releaseKeyInBackoff() {
     return set("key_backoff", "release");

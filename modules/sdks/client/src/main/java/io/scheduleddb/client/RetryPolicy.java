@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Controls when failed calls are retried. A job without a policy retries for up to three days.
+ * Controls when failed calls are retried. Each setter changes one field of the default policy,
+ * which makes 14 attempts over up to three days.
  *
  * <pre>{@code
- * RetryPolicy policy = new RetryPolicy().giveUpAfter(Duration.ofHours(1)).on("default", "404");
+ * RetryPolicy policy = new RetryPolicy().giveUpAfter(Duration.ofHours(1)).on("default", "409");
  * }</pre>
  *
  * <p>This class is mutable: each setter returns the same instance.
@@ -19,12 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetryPolicy {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
-  /**
-   * Creates a policy of five attempts, with a backoff that starts at one second and doubles. With
-   * {@link #giveUpAfter}, or only a {@link #maxAge}, the job instead keeps trying for that long.
-   * With only a {@link #maxBackoff} that these attempts can't reach, the other values are those of
-   * a job without a policy.
-   */
+  /** Creates the default policy, whose backoff starts at one second and triples up to a day. */
   public RetryPolicy() {}
 
   /**
@@ -63,16 +58,14 @@ public final class RetryPolicy {
   /**
    * Sets the failures that are retried.
    *
-   * @param failures statuses ({@code 404}), status classes ({@code 5xx}), status ranges ({@code
+   * @param failures statuses ({@code 409}), status classes ({@code 5xx}), status ranges ({@code
    *     500-504}), error types such as {@code timeout}, or {@code default} for the default set
    */
   public RetryPolicy on(String... failures) {
     return set("on", List.of(failures));
   }
 
-  /**
-   * Stops the retries of a recurring job at its next scheduled time, as the default policy does.
-   */
+  /** Stops the retries of a recurring job at its next scheduled time, which is the default. */
   public RetryPolicy untilNextExecution() {
     return set("until_next_execution", true);
   }
@@ -89,14 +82,6 @@ public final class RetryPolicy {
   }
 
   Map<String, @Nullable Object> fields() {
-    Map<String, @Nullable Object> all = new LinkedHashMap<>();
-    boolean onlyLimits =
-        Stream.of("max_age", "max_backoff").anyMatch(fields::containsKey)
-            && Stream.of("initial_backoff", "multiplier", "jitter").noneMatch(fields::containsKey);
-    if (!onlyLimits && fields.get("give_up_after") == null) {
-      all.put("max_attempts", 5);
-    }
-    all.putAll(fields);
-    return all;
+    return new LinkedHashMap<>(fields);
   }
 }

@@ -56,6 +56,12 @@ class ClientResponsesTest {
   }
 
   @Test
+  void aRetryPolicyHasOnlyTheFieldsThatWereSet() {
+    assertEquals(Map.of(), new RetryPolicy().fields());
+    assertEquals(Map.of("multiplier", 2.0), new RetryPolicy().multiplier(2).fields());
+  }
+
+  @Test
   void worksInOneNamespace() throws IOException {
     String job = "{\"id\":\"a\",\"namespace\":\"billing\"}";
     try (ScriptedNode node = new ScriptedNode(response(200, job))) {

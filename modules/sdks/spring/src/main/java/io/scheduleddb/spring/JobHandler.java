@@ -43,12 +43,20 @@ public @interface JobHandler {
   /** The maximum number of attempts per execution, from 1 to 100. */
   String maxAttempts() default "";
 
+  /**
+   * How long a job is retried after its first failure, such as {@code 1h}, up to 365 days. It is a
+   * default for children and for the jobs of {@link ScheduledDbJobs}.
+   */
+  String giveUpAfter() default "";
+
   /** The longest time that one attempt may take, such as {@code 30s}, up to 30 days. */
   String workTimeout() default "";
 
   /**
-   * Whether a job keeps its concurrency key while it sleeps or waits: {@code true} or {@code
-   * false}. It is a default for children and for the jobs of {@link ScheduledDbJobs}.
+   * Whether a job keeps its concurrency key while it sleeps or waits. By default, it keeps a key
+   * with a limit of one. With {@code false}, it releases the key during waits. With {@code true},
+   * it also keeps its share of a higher limit. It is a default for children and for the jobs of
+   * {@link ScheduledDbJobs}.
    */
   String holdKey() default "";
 }

@@ -29,6 +29,11 @@ record JobHandlerAttributes(JobHandler annotation, UnaryOperator<String> placeho
             .map(options::withMaxAttempts)
             .orElse(options);
     options =
+        text(annotation.giveUpAfter())
+            .map(ScheduledJobAttributes::giveUpAfter)
+            .map(options::withGiveUpAfter)
+            .orElse(options);
+    options =
         text(annotation.holdKey())
             .map(each -> ScheduledJobAttributes.flag("holdKey", each))
             .map(options::withHoldKey)

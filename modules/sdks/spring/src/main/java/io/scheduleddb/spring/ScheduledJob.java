@@ -54,6 +54,12 @@ public @interface ScheduledJob {
   String maxAttempts() default "";
 
   /**
+   * How long an execution is retried after its first failure, up to 365 days. The retries also stop
+   * at the next scheduled time.
+   */
+  String giveUpAfter() default "";
+
+  /**
    * Whether a method that a shutdown has stopped runs again even if {@link #maxAttempts} is 1. With
    * more attempts, it always does. A 1.1 server rejects a job that sets this.
    */
@@ -63,8 +69,9 @@ public @interface ScheduledJob {
   String concurrencyKey() default "";
 
   /**
-   * Whether the job keeps its {@link #concurrencyKey} while it sleeps or waits: {@code true} or
-   * {@code false}. A 1.2 server rejects a job that sets this.
+   * Whether the job keeps its {@link #concurrencyKey} while it sleeps or waits. By default, it
+   * keeps a key with a limit of one. With {@code false}, it releases the key during waits. With
+   * {@code true}, it also keeps its share of a higher limit.
    */
   String holdKey() default "";
 }

@@ -27,6 +27,7 @@ final class ScheduledJobAttributes {
 
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST_WORK = Duration.ofDays(30);
+  private static final Duration LONGEST_RETRIES = Duration.ofDays(365);
 
   private final Method method;
   private final ScheduledJob annotation;
@@ -132,6 +133,10 @@ final class ScheduledJobAttributes {
     if (annotation.retryAfterShutdown()) {
       retry.put("after_shutdown", true);
     }
+    String giveUpAfter = placeholders.apply(annotation.giveUpAfter());
+    if (!giveUpAfter.isEmpty()) {
+      retry.put("give_up_after", giveUpAfter(giveUpAfter).toString());
+    }
     String maxAttempts = placeholders.apply(annotation.maxAttempts());
     if (!maxAttempts.isEmpty()) {
       if (!maxAttempts.matches("[1-9]\\d?|100")) {
@@ -149,6 +154,15 @@ final class ScheduledJobAttributes {
   private boolean hasSchedulerLock() {
     return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
         .anyMatch(each -> each.getType().getSimpleName().equals("SchedulerLock"));
+  }
+
+  static Duration giveUpAfter(String text) {
+    Duration length = duration("giveUpAfter", text);
+    if (length.compareTo(LONGEST_RETRIES) > 0) {
+      throw new IllegalArgumentException(
+          "giveUpAfter is \"" + text + "\"; expected at most 365 days");
+    }
+    return length;
   }
 
   static boolean flag(String attribute, String text) {

@@ -8,6 +8,7 @@ import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.RetryPolicy;
 import io.scheduleddb.client.Task;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -124,6 +125,19 @@ class JobMethodsTest {
     void post() {}
   }
 
+  static class Impatient {
+    @ScheduledJob(id = "summary", fixedRate = "1d", giveUpAfter = "2h")
+    void summary() {}
+
+    @JobHandler(value = "bill", giveUpAfter = "1h", maxAttempts = "20")
+    void bill() {}
+  }
+
+  static class EndlessRetries {
+    @JobHandler(value = "a", giveUpAfter = "366d")
+    void run() {}
+  }
+
   static class UnclearKeyPolicy {
     @JobHandler(value = "a", holdKey = "yes")
     void run() {}
@@ -204,6 +218,27 @@ class JobMethodsTest {
     NewJob job = NewJob.now();
     methods.options().get("post").applyTo(job);
     assertEquals(false, job.toJson(PayloadCodec.plain()).value("hold_key"));
+  }
+
+  @Test
+  void aTimeLimitReachesDeclaredJobsAndThoseOfAHandler() {
+    JobMethods methods = find(Impatient.class);
+    assertEquals(Map.of("give_up_after", "PT2H"), retryOf(methods.jobs().get("summary")));
+    NewJob job = NewJob.now();
+    methods.options().get("bill").applyTo(job);
+    assertEquals(Map.of("give_up_after", "PT1H", "max_attempts", 20L), retryOf(job));
+  }
+
+  @Test
+  void aJobKeepsItsOwnRetryFieldsAndGetsTheOthersFromItsHandler() {
+    NewJob job = NewJob.now().retry(new RetryPolicy().maxAttempts(3).set("jitter", "none"));
+    find(Impatient.class).options().get("bill").applyTo(job);
+    assertEquals(
+        Map.of("give_up_after", "PT1H", "max_attempts", 3L, "jitter", "none"), retryOf(job));
+  }
+
+  private static Object retryOf(NewJob job) {
+    return job.toJson(PayloadCodec.plain()).value("retry");
   }
 
   @Test
@@ -306,6 +341,8 @@ class JobMethodsTest {
             "concurrency is 0",
             UnclearOverlap.class,
             "dstOverlap is \"never\"",
+            EndlessRetries.class,
+            "giveUpAfter is \"366d\"",
             UnclearKeyPolicy.class,
             "holdKey is \"yes\"")
         .forEach((type, expected) -> {

@@ -102,18 +102,6 @@ class TenantLimitsTest {
   }
 
   @Test
-  void applySaysHowDeclaredJobsGetTheRetriesOfTheirQueuesNewSettings() {
-    String jobs =
-        "jobs:\n  - {id: sync, queue: crm, handler: sync, concurrency_key: acme, manual: true}\n";
-    cli.apply("", FILE.replace("release", "hold") + jobs);
-    String output = cli.apply("", FILE + jobs);
-    assertTrue(output.contains("apply the files once more"), output);
-    output = cli.apply("", FILE + jobs);
-    assertTrue(output.contains("~ retry.max_attempts: 5 -> 14"), output);
-    assertEquals("queue/crm unchanged\njob/sync unchanged\n", cli.apply("", FILE + jobs));
-  }
-
-  @Test
   void theJavaClientSetsAndRemovesOverrides() {
     Queues queues = ScheduledDbClient.builder(cli.url()).build().queues();
     Duration second = Duration.ofSeconds(1);

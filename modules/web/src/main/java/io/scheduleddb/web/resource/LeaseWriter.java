@@ -36,9 +36,6 @@ public record LeaseWriter(JobService jobs) {
     out.name("failures").number(lease.failures());
     out.name("priority").number(lease.placement().priority());
     out.maybeText("concurrency_key", lease.placement().key());
-    if (lease.isHoldKeyUnset()) {
-      out.name("hold_key_unset").bool(true);
-    }
     if (lease.isLastAttempt()) {
       out.name("last_attempt").bool(true);
     }

@@ -60,6 +60,7 @@ public record Retries(
           .add("multiplier", 2)
           .add("max_backoff", limited(longest.compareTo(max) < 0 ? longest : max, MAX_BACKOFF))
           .add("jitter", "none")
+          .add("until_next_execution", false)
           .add("on", JsonDocuments.JSON.createArrayBuilder(on));
       if (maxAge != null) {
         retry.add("max_age", limited(maxAge, MAX_AGE));

@@ -25,20 +25,15 @@ public final class Choices {
    * Returns the entry of the event that has won, or empty after the deadline.
    *
    * @param end the field {@code delay} or {@code until} of the deadline
-   * @param beforeWait runs unless the decision is stored
    */
-  public Optional<Map<?, ?>> awaitAny(
-      String name, List<String> events, Map<String, Object> end, Runnable beforeWait)
+  public Optional<Map<?, ?>> awaitAny(String name, List<String> events, Map<String, Object> end)
       throws InterruptedException {
     check(name, events);
     return calls.await(
         "waitForAny",
         name + Choice.DECISION,
         StepCall.CHOICE,
-        id -> {
-          beforeWait.run();
-          return pass.locked(() -> new Choice(pass, new StepId(name, id.use()), events, end));
-        },
+        id -> pass.locked(() -> new Choice(pass, new StepId(name, id.use()), events, end)),
         entry -> pass.locked(() -> winner(new StepEntry(entry))));
   }
 
@@ -73,8 +68,7 @@ public final class Choices {
    * Returns the converted entry of one event, or of its timeout. If {@code waitForAny} keeps the
    * event open, the wait gets its deadline from another such call.
    */
-  public <R> R awaitEvent(
-      String event, Duration timeout, Runnable beforeWait, Function<Map<?, ?>, R> read)
+  public <R> R awaitEvent(String event, Duration timeout, Function<Map<?, ?>, R> read)
       throws InterruptedException {
     StepId use;
     boolean isKept;
@@ -88,7 +82,7 @@ public final class Choices {
     if (isKept) {
       Map<String, Object> end = Map.of("delay", timeout.toString());
       return read.apply(
-          awaitAny(event + " (wait)", List.of(event), end, beforeWait)
+          awaitAny(event + " (wait)", List.of(event), end)
               .orElse(Map.of("name", event, "timed_out", true)));
     }
     try {
@@ -97,7 +91,6 @@ public final class Choices {
           event,
           "event",
           id -> {
-            beforeWait.run();
             Map<String, Object> fields = id.fields("event");
             fields.put("timeout", timeout.toString());
             return new PendingWait.Stored(fields);

@@ -225,7 +225,7 @@ final class SimulatedExecution {
       log("chooses " + name + " " + new StepId(name, 1).markId());
       return engine
           .choices()
-          .awaitAny(name, events, end, () -> {})
+          .awaitAny(name, events, end)
           .map(entry -> (String) entry.get("result"))
           .orElse(null);
     }
@@ -235,8 +235,7 @@ final class SimulatedExecution {
       log("awaits " + name + " " + new StepId(name, 1).markId());
       return engine
           .choices()
-          .awaitEvent(
-              name, Duration.ofMillis(timeout), () -> {}, entry -> (String) entry.get("result"));
+          .awaitEvent(name, Duration.ofMillis(timeout), entry -> (String) entry.get("result"));
     }
 
     @Override

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -44,11 +43,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -730,32 +726,12 @@ class ResumableJobsIT {
   }
 
   @Test
-  void aHandlerThatWaitsWithoutAKeyPolicyGetsOneWarning() throws Exception {
-    Logger logger = Logger.getLogger("io.scheduleddb.client");
-    // Spring tests in the same JVM raise the level of the root logger.
-    logger.setLevel(Level.WARNING);
-    BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
-    logger.setFilter(
-        record -> !record.getMessage().contains("holdKey") || !warnings.add(record.getMessage()));
-    try {
-      WorkHandler handler =
-          job -> {
-            job.sleep("rest", DAY);
-            events.add(job.concurrencyKey().orElse("") + job.priority());
-          };
-      NODE.startWorker(worker(handler).handle("chosen", handler).handle("last", handler));
-      for (String name : List.of("chosen", "h", "h", "last")) {
-        NewJob job = NewJob.now().queue("q").handler(name).concurrencyKey("k").priority(7);
-        NODE.client().jobs().create(name.equals("chosen") ? job.holdKey(false) : job);
-      }
-      NODE.advance(DAY);
-      assertTrue(warnings.take().startsWith("The handler \"h\""));
-      assertTrue(warnings.take().startsWith("The handler \"last\""));
-      assertEquals(List.of("k7", "k7", "k7", "k7"), events);
-    } finally {
-      logger.setFilter(null);
-      logger.setLevel(null);
-    }
+  void aHandlerSeesTheKeyAndThePriorityOfItsJob() {
+    NODE.startWorker(worker(job -> events.add(job.concurrencyKey().orElse("") + job.priority())));
+    NewJob job = NewJob.now().queue("q").handler("h").concurrencyKey("k").priority(7);
+    NODE.client().jobs().create(job);
+    NODE.advance(DAY);
+    assertEquals(List.of("k7"), events);
   }
 
   @Test
