@@ -2,12 +2,14 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.storage.search.HealthSearch;
 import io.scheduleddb.storage.table.IncidentTable;
+import io.scheduleddb.storage.table.QueueTicketTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,6 +47,11 @@ record HealthReader(SqliteJobStore store) implements HealthStore.Reader {
   @Override
   public Map<JobHealth.Reason, Long> countNeedingAttention() {
     return store.query(session -> new HealthSearch(session).countNeedingAttention());
+  }
+
+  @Override
+  public @Nullable QueueTicket firstWaiter(String queue, String key) {
+    return store.query(session -> new QueueTicketTable(session).firstWaiter(queue, key));
   }
 
   @Override

@@ -56,7 +56,7 @@ final class HeldKeyTest {
     worker.sleep(worker.start("first", HOLD), "10s");
     worker.create("second", KEY);
     assertEquals("", worker.payloads());
-    assertTrue(worker.explain("second").contains("suspended with hold_key"));
+    assertTrue(worker.explain("second").contains("holds the key and is sleeping until"));
 
     http.advance(10);
     worker.complete(worker.take("first"));

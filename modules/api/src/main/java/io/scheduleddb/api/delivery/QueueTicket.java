@@ -37,6 +37,9 @@ public record QueueTicket(
   /// The waiting time that is equivalent to one priority level.
   public static final Duration STEP = Duration.ofSeconds(10);
 
+  /// The levels below this are those of the executions that wait to borrow a key.
+  public static final int MIN_PRIORITY_LEVEL = -50;
+
   /// The order in which waiting executions start.
   public static final Comparator<QueueTicket> ORDER =
       Comparator.comparingInt(QueueTicket::level)
@@ -113,6 +116,9 @@ public record QueueTicket(
     /// The stages of an execution that keeps its key through a suspension.
     public static final List<Stage> LENDERS = List.of(LENDING, LENT);
 
+    /// The stages of an execution that keeps others from its key while it waits itself.
+    public static final List<Stage> IDLE_HOLDERS = List.of(RETRY, LENDING, LENT);
+
     /// The stages that a suspended execution can have.
     public static final List<Stage> OF_SLEEPERS = List.of(SUSPENDED, LENDING, LENT, RETRY);
 
@@ -158,6 +164,11 @@ public record QueueTicket(
   /// Returns whether the execution waits only for its queue or for a worker.
   public boolean isPromoted() {
     return Stage.PROMOTED.contains(stage);
+  }
+
+  /// Returns whether the execution waits to borrow its key from an ancestor.
+  public boolean awaitsLoan() {
+    return level < MIN_PRIORITY_LEVEL;
   }
 
   /// Returns whether `other` has the same queue and key as this ticket, regardless of priority.

@@ -75,6 +75,9 @@ public interface HealthStore {
     /// Counts those jobs by reason, in time proportional to their number.
     Map<JobHealth.Reason, Long> countNeedingAttention();
 
+    /// Returns the first ticket that waits for a key, and not for a loan of it, or null.
+    @Nullable QueueTicket firstWaiter(String queue, String key);
+
     /// Returns the next executions of a section that may be overdue, with a bounded amount of work.
     ///
     /// @param after null to begin
@@ -122,8 +125,10 @@ public interface HealthStore {
     NONE,
     /// Like [#SUSPECTS], but the store may leave out the jobs without an `on_failure` of their own.
     SUSPECTS_WITH_RULE,
-    /// Those that may be failing or lack a worker: the retries, and the executions that are ready
-    /// for a handler that isn't excused. They were due [JobHealth#PATIENCE] before the horizon.
+    /// Those that were due an hour before the horizon, and may be stuck: the retries, the
+    /// executions that are ready for a handler that isn't excused, and the
+    /// [idle holders][QueueTicket.Stage#IDLE_HOLDERS] and [first waiter][Reader#firstWaiter] of a
+    /// key that has both.
     SUSPECTS
   }
 

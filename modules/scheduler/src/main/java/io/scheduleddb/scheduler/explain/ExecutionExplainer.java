@@ -205,6 +205,7 @@ public final class ExecutionExplainer {
       } else {
         reasons.addAll(LeaseExplainer.suspended(lease, reader));
       }
+      queueExplainer.addBlockedJobs(job, entry, reasons);
       return Verdict.OPEN;
     }
     boolean isInFlight = calls.isInFlight(job.id(), entry.due());
@@ -223,6 +224,7 @@ public final class ExecutionExplainer {
           Reason.of(first ? Code.SCHEDULED : Code.RETRY, text + at)
               .with("attempt", entry.attempt())
               .with("starts_at", at));
+      queueExplainer.addBlockedJobs(job, entry, reasons);
       queueExplainer.ahead(job, reasons);
       return first ? Verdict.WILL_RUN : Verdict.OPEN;
     }

@@ -18,10 +18,15 @@ import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.step.StepNames;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.scheduler.policy.BlockedKey;
 import io.scheduleddb.scheduler.policy.ObstacleText;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,7 +53,7 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("key_concurrency", queue.concurrencyOf(placement.key()))
               .with("since", since));
       if (ticket != null && !ticket.stage().hasKey()) {
-        addHolder(ticket.placement(), reasons);
+        addHolder(ticket, reasons);
       }
     }
     if (ticket != null
@@ -117,22 +122,69 @@ record QueueExplainer(JobStore.Reader reader) {
   }
 
   /// Names a holder of the key, in a reason of its own, because not every caller may see that job.
-  private void addHolder(QueuePlacement placement, List<Reason> reasons) {
-    String key = placement.key();
-    if (key == null) {
+  private void addHolder(QueueTicket waiting, List<Reason> reasons) {
+    QueueTicket ticket = BlockedKey.holderFor(waiting, reader);
+    Job holder = ticket == null ? null : reader.job(ticket.job());
+    if (ticket == null || holder == null) {
       return;
     }
-    for (QueueTicket.Stage stage : QueueTicket.Stage.HOLDING_KEY) {
-      QueueTicket ticket = reader.queues().first(placement.name(), key, stage);
-      Job holder = ticket == null ? null : reader.job(ticket.job());
-      if (ticket != null && holder != null) {
-        String text =
-            "job \"%s\" holds the key and is %s".formatted(holder.id().name(), activity(ticket));
-        reasons.add(
-            Reason.of(Code.CONCURRENCY_KEY, text).with(Reason.KEY_HOLDER, holder.id().name()));
-        return;
-      }
+    String name = holder.id().name();
+    String text = "job \"%s\" holds the key and is %s".formatted(name, activity(ticket));
+    if (awaitsEvent(ticket)) {
+      text +=
+          "; if this job sends that event, both wait until it times out, so set hold_key: false on job \"%s\""
+              .formatted(name);
     }
+    reasons.add(Reason.of(Code.CONCURRENCY_KEY, text).with(Reason.KEY_HOLDER, name));
+  }
+
+  /// Adds a reason if an execution that isn't running keeps other jobs from its key.
+  void addBlockedJobs(Job job, SlotEntry entry, List<Reason> reasons) {
+    QueuePlacement placement = job.spec().placement();
+    QueueTicket ticket =
+        placement.key() == null
+            ? null
+            : reader.queues().standing(placement, entry.job(), entry.due()).ticket();
+    if (ticket == null
+        || !QueueTicket.Stage.IDLE_HOLDERS.contains(ticket.stage())
+        || !BlockedKey.blocksOthers(ticket, reader)) {
+      return;
+    }
+    String text = "it holds " + key(ticket.placement()) + " meanwhile, which blocks other jobs";
+    if (awaitsEvent(ticket)) {
+      text +=
+          "; if one of them sends the event, both wait until it times out, so set hold_key: false on this job";
+    }
+    reasons.add(
+        Reason.of(Code.CONCURRENCY_KEY, text)
+            .with("concurrency_key", ticket.placement().key())
+            .with("queue", placement.queue()));
+  }
+
+  /// Returns the waits through which an execution keeps its key.
+  private List<StoredStep> waits(QueueTicket holder) {
+    StepRecords records =
+        QueueTicket.Stage.LENDERS.contains(holder.stage())
+            ? StepRecords.of(reader.notes(), holder.job(), holder.due())
+            : null;
+    return records == null ? List.of() : AwaitedWaits.of(records);
+  }
+
+  private boolean awaitsEvent(QueueTicket holder) {
+    return waits(holder).stream().anyMatch(wait -> wait.kind() == StoredStep.Kind.EVENT);
+  }
+
+  /// Describes a suspended holder by its first event, or else by its first wait.
+  private String suspension(QueueTicket holder) {
+    return waits(holder).stream()
+        .min(Comparator.comparing(wait -> wait.kind() != StoredStep.Kind.EVENT))
+        .map(wait ->
+            switch (wait.kind()) {
+              case EVENT -> "waiting for the event " + StepNames.quoted(wait.name());
+              case CHILDREN -> "waiting for its children";
+              case SLEEP, STEP, FAILURE -> "sleeping until " + wait.until();
+            })
+        .orElse("snoozing");
   }
 
   private String activity(QueueTicket ticket) {
@@ -144,7 +196,7 @@ record QueueExplainer(JobStore.Reader reader) {
               ? "snoozing"
               : "waiting for a retry";
       case READY -> "waiting for a worker";
-      case LENDING, LENT -> "suspended with hold_key";
+      case LENDING, LENT -> suspension(ticket);
       case AHEAD, KEY, QUEUE, TURN, SUSPENDED -> "waiting";
     };
   }

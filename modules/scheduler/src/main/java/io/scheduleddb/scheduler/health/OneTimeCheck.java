@@ -35,10 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the overdue executions of one-time jobs during one check.
 ///
-/// Without `overdue_after`, an execution is overdue once it has failed or lacked a worker for an
-/// hour. Those without a limit of their own can be millions, so they get no record each: a queue's
-/// report covers all that were overdue by its time, and the next one is sent only if another has
-/// become overdue. The first execution of a queue or handler tells the search which others to skip.
+/// Without `overdue_after`, an execution is overdue after an hour of failures, without a worker, or
+/// with a [blocked key][BlockedKeyRules]. Those without a limit of their own can be millions, so
+/// they get no record each: a queue's report covers all that were overdue by its time, and the next
+/// one is sent only if another has become overdue. The first execution of a queue or handler
+/// determines which others the search skips.
 final class OneTimeCheck {
   /// Executions with further destinations are reported one by one.
   private static final int MAX_DESTINATIONS_PER_QUEUE = 16;
@@ -136,17 +137,29 @@ final class OneTimeCheck {
   /// Like [#isReportedAlone], if no rule sets a limit.
   private boolean isStuckAlone(OpenExecution open, @Nullable String address, IdleRules idleRules) {
     Instant unserved = unservedSince(open, idleRules);
-    Backlog backlog =
-        unserved == null && open.entry().isFirst() ? null : backlog(open, JobHealth.PATIENCE);
-    if (backlog == null || address == null || isReportedBySchedule(open, address)) {
+    BlockedKeyRules.Finding key = BlockedKeyRules.of(open, now);
+    boolean isSuspect = unserved != null || key != null || !open.entry().isFirst();
+    Backlog backlog = isSuspect ? backlog(open, JobHealth.PATIENCE) : null;
+    if (backlog == null || address == null) {
       return false;
     }
+    Instant at = isReportedBySchedule(open, address) ? null : stuckAt(open, unserved, idleRules);
+    if (key != null && deadlines.hasPassed(key.since().plus(JobHealth.PATIENCE))) {
+      // The report of its failures has named the key only if that was blocked by then.
+      Instant blockedAt = key.since().plus(JobHealth.PATIENCE);
+      at = at != null && at.isAfter(key.since()) && at.isBefore(blockedAt) ? at : blockedAt;
+    }
+    return at != null && isAlone(open, at, address, backlog);
+  }
+
+  /// Returns when an execution will have failed or lacked a worker for an hour, or null.
+  private @Nullable Instant stuckAt(
+      OpenExecution open, @Nullable Instant unserved, IdleRules idleRules) {
     return Stream.of(unserved, idleRules.failingSince(open))
         .filter(Objects::nonNull)
         .min(Instant::compareTo)
         .map(since -> OpenExecution.latest(since, open.start(now)).plus(JobHealth.PATIENCE))
-        .filter(at -> isAlone(open, at, address, backlog))
-        .isPresent();
+        .orElse(null);
   }
 
   /// Returns since when an execution has lacked a worker, if its handler has had none for an hour.

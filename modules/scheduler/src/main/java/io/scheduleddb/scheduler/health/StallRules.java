@@ -31,6 +31,9 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
     Duration limit = rules.overdueAfter();
     Idle found = idleRules.of(open);
     Idle idle = found == null ? null : stalled(open, found, limit);
+    if (idle == null && limit == null) {
+      idle = blockedByKey(open);
+    }
     Instant overdueAt =
         limit != null && limit.isPositive() ? exceeded(open, open.overdueAt(limit, now)) : null;
     Instant losingSince = followsDayRules(job, limit) ? losingSince(open) : null;
@@ -61,6 +64,16 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
             notifies || (known != null && known.notifies()));
     return new IncidentCommand.Finding(
         job.number(), stall, idle == null ? Objects.requireNonNull(overdueAt) : idle.since());
+  }
+
+  /// Returns the state of an execution that reports a key after an hour, or null.
+  private @Nullable Idle blockedByKey(OpenExecution open) {
+    BlockedKeyRules.Finding key = BlockedKeyRules.of(open, progress.now());
+    if (key == null || exceeded(open, key.since().plus(JobHealth.PATIENCE)) == null) {
+      return null;
+    }
+    JobHealth.Reason reason = key.isHolder() ? JobHealth.Reason.OVERDUE : JobHealth.Reason.BLOCKED;
+    return new Idle(reason, key.since(), key.since());
   }
 
   /// A job's own `overdue_after` replaces the rules that apply after a day, and `none` ends them.

@@ -1,9 +1,11 @@
 package io.scheduleddb.scheduler.notification;
 
 import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.ParentLink;
@@ -11,6 +13,7 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.policy.BlockedKey;
 import io.scheduleddb.scheduler.policy.OpenChildren;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.WorkerPresence;
@@ -69,14 +72,39 @@ public record StallText(ProgressRules progress, WorkerPresence presence) {
       }
       last = child;
     }
-    return OpenState.detail(
-        entry.due(),
+    String activity =
         last.equals(own)
             ? activity(own)
             : "is waiting for its child \"%s\"%s"
                 .formatted(
                     last.job.id().name(),
-                    OpenState.isCoveredWith(job, last.job) ? ", which " + activity(last) : ""));
+                    OpenState.isCoveredWith(job, last.job) ? ", which " + activity(last) : "");
+    return OpenState.detail(entry.due(), withKey(own, activity));
+  }
+
+  /// Adds the key with which an execution blocks others, or the holder of the key that it needs.
+  private String withKey(Open open, String activity) {
+    JobStore.Reader reader = progress.store();
+    QueuePlacement placement = open.job.spec().placement();
+    QueueTicket ticket =
+        placement.key() == null
+            ? null
+            : reader.queues().standing(placement, open.entry.job(), open.entry.due()).ticket();
+    if (ticket == null) {
+      return activity;
+    }
+    if (BlockedKey.blocksOthers(ticket, reader)) {
+      return "blocks other jobs with concurrency_key \"%s\", and %s"
+          .formatted(ticket.placement().key(), activity);
+    }
+    QueueTicket held =
+        ticket.stage() == QueueTicket.Stage.KEY ? BlockedKey.holderFor(ticket, reader) : null;
+    Job holder = held == null ? null : reader.job(held.job());
+    SlotEntry entry = held == null ? null : reader.openExecutions().entry(held.job(), held.due());
+    return holder == null || entry == null || !OpenState.isCoveredWith(open.job, holder)
+        ? activity
+        : "%s; job \"%s\" holds the key and %s"
+            .formatted(activity, holder.id().name(), activity(new Open(holder, entry)));
   }
 
   private @Nullable Open firstAwaitedChild(Open parent) {

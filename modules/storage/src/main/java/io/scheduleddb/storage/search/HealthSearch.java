@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.search;
 
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.schema.SplitSpec;
@@ -48,6 +49,21 @@ public record HealthSearch(Session session) {
       """
           .formatted(SplitSpec.onFailureTag());
 
+  /// Selects the idle holders (stages 4, 9 and 10) and the first waiter (stage 1) of a key that has
+  /// both.
+  private static final String OF_BLOCKED_KEY =
+      """
+      CASE WHEN stage IN (4, 9, 10) THEN EXISTS (SELECT 1 %1$s = 1)
+        WHEN stage = 1 AND slot_entry.job = (SELECT t.job %1$s = 1 AND t.level >= %2$s
+            ORDER BY t.level, t.since, t.job, t.due LIMIT 1)
+          THEN EXISTS (SELECT 1 %1$s IN (4, 9, 10))
+        ELSE 0 END\
+      """
+          .formatted(
+              "FROM slot_entry t INDEXED BY ticket_by_key"
+                  + " WHERE t.queue = slot_entry.queue AND t.key = slot_entry.key AND t.stage",
+              QueueTicket.MIN_PRIORITY_LEVEL);
+
   /// Stage 5 is `READY`.
   private static final String SELECTED =
       """
@@ -58,12 +74,13 @@ public record HealthSearch(Session session) {
           AND NOT EXISTS (SELECT 1 FROM execution_input i
             WHERE i.job = j.number AND i.due = slot_entry.due AND i.name = '!overdue')
         WHEN slot_entry.due <= ?14 AND (attempt > tried + 1 OR (stage = 5
-            AND slot_entry.queue || ' ' || handler NOT IN (SELECT value FROM json_each(?15))))
+            AND slot_entry.queue || ' ' || handler NOT IN (SELECT value FROM json_each(?15)))
+            OR %3$s)
           THEN CASE WHEN %1$s IN (SELECT value FROM json_each(?16)) THEN %2$s
             ELSE %1$s NOT IN (SELECT value FROM json_each(?17)) END
         ELSE %1$s NOT IN (SELECT value FROM json_each(?11)) END)\
       """
-          .formatted(QUEUE, MAY_HAVE_RULE);
+          .formatted(QUEUE, MAY_HAVE_RULE, OF_BLOCKED_KEY);
 
   private static final String OPEN_RUNS =
       " FROM dependent_run r INDEXED BY dependent_run_open WHERE state < 2 AND job > ?1";

@@ -34,6 +34,11 @@ public final class QueueTicketTable implements QueueStore.Writer {
           + "INDEXED BY ticket_by_key WHERE"
           + " queue = ? AND key = ? AND stage = ? ORDER BY level, since, job, due LIMIT ?";
 
+  private static final String FIRST_WAITER =
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_key WHERE queue = ? AND key = ? AND stage = 1 AND level >= ?"
+          + " ORDER BY level, since, job, due LIMIT 1";
+
   private static final String AFTER =
       ExecutionRows.SELECT
           + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ?"
@@ -142,6 +147,13 @@ public final class QueueTicketTable implements QueueStore.Writer {
             .text(key)
             .number(EnumCodes.STAGE.of(stage))
             .number(limit));
+  }
+
+  /// Returns the first ticket that waits for a key, and not for a loan of it, or null.
+  public @Nullable QueueTicket firstWaiter(String queue, String key) {
+    List<QueueTicket> first =
+        all(session.sql(FIRST_WAITER).text(queue).text(key).number(QueueTicket.MIN_PRIORITY_LEVEL));
+    return first.isEmpty() ? null : first.getFirst();
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record KeyLoans(Queue queue, ApplyContext context) {
 
   /// Added to the level of a descendant that waits for its lender.
-  private static final int LEVEL_OFFSET = -100;
+  private static final int LEVEL_OFFSET = 2 * QueueTicket.MIN_PRIORITY_LEVEL;
 
   /// Returns the level that a waiting ticket's priority gives it.
   static int priorityLevel(QueueTicket waiting) {
@@ -38,7 +38,7 @@ record KeyLoans(Queue queue, ApplyContext context) {
 
   /// Returns whether [#assign] has found a lender for a waiting ticket.
   static boolean hasLender(QueueTicket waiting) {
-    return waiting.level() < LEVEL_OFFSET / 2;
+    return waiting.awaitsLoan();
   }
 
   /// Assigns a ticket at the stage `KEY` to the nearest open ancestor that holds the same key, if

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.store.HealthStore;
+import io.scheduleddb.api.store.QueueStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,6 +66,16 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
         tables.jobs.values().stream()
             .filter(JobHealth::needsAttention)
             .collect(Collectors.groupingBy(MemoryHealth::reason, Collectors.counting())));
+  }
+
+  @Override
+  public @Nullable QueueTicket firstWaiter(String queue, String key) {
+    return store.committed(tables ->
+        tables.tickets.values().stream()
+            .filter(MemoryQueues.with(queue, key, QueueTicket.Stage.KEY))
+            .filter(ticket -> !ticket.awaitsLoan())
+            .min(QueueTicket.KEY_ORDER)
+            .orElse(null));
   }
 
   @Override
@@ -131,6 +142,22 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
         };
   }
 
+  private boolean isOfBlockedKey(QueueTicket ticket) {
+    String queue = ticket.placement().name();
+    String key = ticket.placement().key();
+    if (key == null) {
+      return false;
+    }
+    QueueStore.Reader queues = store.reader().queues();
+    if (QueueTicket.Stage.IDLE_HOLDERS.contains(ticket.stage())) {
+      return queues.first(queue, key, QueueTicket.Stage.KEY) != null;
+    }
+    return ticket.stage() == QueueTicket.Stage.KEY
+        && ticket.equals(firstWaiter(queue, key))
+        && QueueTicket.Stage.IDLE_HOLDERS.stream()
+            .anyMatch(stage -> queues.first(queue, key, stage) != null);
+  }
+
   private boolean isSuspect(SlotEntry entry, HealthStore.Selection selection) {
     if (entry.due().plus(JobHealth.PATIENCE).isAfter(selection.horizon())) {
       return false;
@@ -138,6 +165,7 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
     QueueTicket ticket =
         store.reader().queues().standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
     return !entry.isFirst()
+        || (ticket != null && isOfBlockedKey(ticket))
         || (ticket != null
             && ticket.stage() == QueueTicket.Stage.READY
             && !selection.excusedHandlers().contains(HealthStore.handlerOf(ticket)));
