@@ -273,7 +273,7 @@ it('a misuse fails the execution at once, even if the handler catches it', async
     [using(5), /has the options 5/],
     [(job) => job.tryStep('a'.repeat(119), nothing), /expected a string of 1 to 118 characters/],
     [(job) => job.tryStep('a', () => ({ '(failed)': true })), /has the key "\(failed\)"/],
-    [(job) => job.tryStep('a', () => new Map([[1, 2]])), /the value of the step "a" can't be stored/],
+    [(job) => job.tryStep('a', () => [Promise.resolve()]), /the value of the step "a" can't be stored/],
     [(job) => job.tryStep('a', () => job.step('b', nothing)), /the step "b" is inside tryStep\("a"\)/],
     [(job) => job.tryStep('a', () => job.sleep('b', '1s')), /sleep\("b"\) was called inside the step "a"/],
     [(job) => job.step('b', () => job.tryStep('a', nothing)), /tryStep\("a"\) was called inside the step "b"/],

@@ -57,6 +57,8 @@ export function isUnavailable(status: number): boolean {
 /** The connections to one URL. */
 export class Connection {
   readonly url: string;
+  /** Lets another thread connect in the same way. Undefined if the application creates the agents. */
+  readonly agentOptions: https.AgentOptions | undefined;
   /** Passing the URL itself would convert it again for each request. */
   readonly #address: http.RequestOptions;
   readonly #prefix: string;
@@ -98,6 +100,8 @@ export class Connection {
       key,
       proxyEnv: proxyUrl ? undefined : proxyEnv,
     };
+    const route = proxyUrl ? { HTTP_PROXY: proxyUrl, HTTPS_PROXY: proxyUrl } : proxyEnv && { ...proxyEnv };
+    this.agentOptions = createAgent ? undefined : { ca, cert, key, proxyEnv: route };
     let create = createAgent ?? ((all: https.AgentOptions) => new Agent(all));
     if (proxyUrl) {
       if (createAgent) {

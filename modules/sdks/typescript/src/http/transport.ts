@@ -4,6 +4,7 @@ import { apiError, ScheduledDbError } from '../errors/errors.js';
 import { decode, encodeRequest } from '../json/json.js';
 import { currentSpan } from '../runtime/trace-context.js';
 import { boundedWarnings } from '../runtime/warnings.js';
+import type { DetachedPost } from './blocking-post.js';
 import type { ClientOptions } from './client-options.js';
 import { Connection, type HttpRequest } from './connection.js';
 import { Exchange, type RetryPlan, type Served } from './exchange.js';
@@ -13,6 +14,7 @@ import { problemOf } from './refusals.js';
 export const MAX_TIMEOUT_MS = 86_400_000;
 /** The length of a long poll for a result. It stays below 15 seconds, a common response timeout of proxies. */
 export const WAIT_MS = 10_000;
+const NAMESPACE = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */
@@ -76,6 +78,12 @@ export class Transport {
       this.#headers[name.toLowerCase()] = value;
     }
     const namespace = options.namespace ?? (SCHEDULED_DB_NAMESPACE || 'default');
+    if (typeof namespace !== 'string' || !NAMESPACE.test(namespace)) {
+      throw new TypeError(
+        `${options.namespace == null ? 'SCHEDULED_DB_NAMESPACE' : 'namespace'} is "${namespace}"; ` +
+          'expected 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end',
+      );
+    }
     this.#prefix = namespace === 'default' ? '' : path`/namespaces/${namespace}`;
     const apiKey = (options.apiKey ?? SCHEDULED_DB_KEY)?.trim();
     if (apiKey) {
@@ -98,6 +106,14 @@ export class Transport {
     const http = this.#prepare(method, route, request);
     const served = await new Exchange(this.#choice, http, this.#plan(method, request)).run();
     return { status: served.response.status, body: this.#read(served) as T };
+  }
+
+  /** Describes a request outside the namespace for another thread. Returns undefined if that can't connect. */
+  detachedPost(route: string, body: object): DetachedPost | undefined {
+    const { nodes } = this.#choice;
+    const agent = nodes[0]?.agentOptions;
+    const { headers, body: json = '' } = this.#prepare('POST', route, { body, global: true, urgent: true });
+    return agent && { urls: nodes.map(({ url }) => url + route), agent, headers, body: json };
   }
 
   #plan(method: string, request: TransportRequest): RetryPlan {

@@ -19,6 +19,7 @@ import { LARGE_VALUE_ADVICE, StepRequests } from './step-requests.js';
 import { enclosingStep, insideStep } from './step-work.js';
 import { withParsedResults } from './task-children.js';
 import { TriedSteps } from './tried-steps.js';
+import { canReplace, recordBehind, recordOf, withPlaceholder } from './unstored-value.js';
 import { clampedDuration, MIN_WAIT_MS, sleepEnd } from './wait-durations.js';
 import { MAX_NOTES, MAX_STEPS, NESTED_NOTE } from './worker-notes.js';
 
@@ -65,7 +66,8 @@ export class LeaseSteps {
     const { job, handler, branches } = this.host;
     const combinators = isSuspended && this.pass.queue.blocked.length > 0 ? branches.waiting : [];
     const inspect = (value: unknown) => {
-      this.#isSuspensionHidden ||= Array.isArray(value) && value.some((each) => isSuspension(each?.reason));
+      this.#isSuspensionHidden ||=
+        Array.isArray(value) && value.some((each) => !recordBehind(each) && isSuspension(each?.reason));
     };
     if (combinators.length > 0) {
       combinators.forEach(
@@ -96,8 +98,17 @@ export class LeaseSteps {
         const names = [...(this.#inside.get(outer) ?? []), name, ...this.pass.journal.notes.inside(name)];
         this.#inside.set(outer, names);
       }
-      return this.tries.read(name, entry.result ?? null);
+      const value = withPlaceholder(entry.result ?? null, (reason) => this.#refuseUse(name, reason));
+      return this.tries.read(name, value);
     });
+  }
+
+  /** A handler that only returns the placeholder completes, as with any result that isn't JSON. */
+  #refuseUse(step: string, reason: string): unknown {
+    const message = `the value of the step "${step}" was not stored: ${reason}`;
+    return this.pass.isOver
+      ? new TypeError(message)
+      : this.pass.reject(`${message}. Return only the part that you need, and rename the step or redeliver with restart`);
   }
 
   /** Stores what has led to a call before it has an effect: a caught failure, or the outcome of a race. */
@@ -149,12 +160,15 @@ export class LeaseSteps {
     }
   }
 
-  /** Returns a copy. A value that can't be stored is a permanent failure, because each retry would repeat the work. */
+  /** Returns a copy, or a record in its place. Other failures are permanent, because each retry would repeat the work. */
   #checked(name: string, value: unknown): unknown {
     let json: string;
     try {
-      json = encode(value, true);
+      json = encode(recordBehind(value) ?? value, true);
     } catch (error) {
+      if (canReplace(value)) {
+        return recordOf(messageOf(error));
+      }
       throw this.pass.reject(`the value of the step "${name}" can't be stored: ${messageOf(error)}`);
     }
     const bytes = Buffer.byteLength(json);

@@ -113,6 +113,13 @@ export class Attempt {
     this.#heartbeats.hurry();
   }
 
+  /** Returns the heartbeat that records why the process is ending, unless the attempt has an outcome. */
+  crashReport(trace: string): Report | undefined {
+    return this.#hasEnded
+      ? undefined
+      : { token: this.#heartbeats.token, action: 'heartbeat', log: this.#log.brief(), stack_trace: trace };
+  }
+
   /** Asks the handler to stop, and abandons it if it doesn't. */
   stop(reason: JobStoppedError['reason']): void {
     const isLost = reason === 'lease_lost';

@@ -5109,6 +5109,7 @@ components:
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
         log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
+        stack_trace: {type: string, description: 'The error that is ending the process. The lease is then not extended, and its attempt shows the error once it has expired'}
       example: {progress: 0.4, message: 400 of 1000 rows, checkpoint: {row: 400}}
     CompleteRequest:
       type: object

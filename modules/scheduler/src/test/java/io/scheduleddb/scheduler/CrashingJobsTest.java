@@ -3,8 +3,10 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.schema.JobSchema;
@@ -110,6 +112,70 @@ class CrashingJobsTest {
       leases.forEach(lease -> workers.report(lease, LeaseFixture.HEARTBEAT));
       workers.advance(40);
     }
+  }
+
+  private void reportCrash(GrantedLease lease) {
+    AttemptOutput output = new AttemptOutput(null, "Error: refused\n  at notify", null);
+    LeaseReport report = new LeaseReport(lease.token(), LeaseFixture.HEARTBEAT, output);
+    var _ = simulation.askServices(services -> services.leases().report(List.of(report)));
+  }
+
+  private List<String> errors(String id) {
+    return workers.attempts(id).stream().map(each -> each.result().errorMessage()).toList();
+  }
+
+  @Test
+  void anExpiredLeaseShowsTheReportedCrashOrElseSuggestsOne() {
+    create(1, new JobValues());
+    GrantedLease lease = workers.take();
+    workers.advance(50);
+    reportCrash(lease);
+    workers.advance(25);
+    assertEquals(1, crash());
+    assertEquals(
+        List.of(
+            "the process crashed: Error: refused",
+            "no heartbeat within heartbeat_timeout PT1M; the worker probably crashed, so check its log"),
+        errors("job-0"));
+  }
+
+  @Test
+  void reportedCrashesAreIsolatedAlsoWithAShortWorkTimeout() {
+    create(3, new JobValues().set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(30)));
+    for (int expected : List.of(3, 3, 1)) {
+      List<GrantedLease> leases = workers.poll(100);
+      assertEquals(expected, leases.size());
+      leases.forEach(this::reportCrash);
+      workers.advance(75);
+    }
+  }
+
+  @Test
+  void aCrashReportCostsAHeldLeaseNoAttempt() {
+    create(2, new JobValues());
+    workers
+        .poll(new LeaseRequest("work", List.of("run"), "w1", 1, null, 3))
+        .forEach(this::reportCrash);
+    workers.advance(75);
+    assertEquals(2, crash());
+    assertEquals(2, errors("job-0").size());
+    assertEquals(1, errors("job-1").size());
+    assertTrue(errors("job-1").getFirst().startsWith("no heartbeat"));
+  }
+
+  @Test
+  void aCrashReportIsAnOrdinaryHeartbeatDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_5;
+    create(1, new JobValues());
+    GrantedLease lease = workers.take();
+    workers.advance(50);
+    AttemptOutput output = new AttemptOutput("started", "Error: refused", null);
+    LeaseReport report = new LeaseReport(lease.token(), LeaseFixture.HEARTBEAT, output);
+    var _ = simulation.askServices(services -> services.leases().report(List.of(report)));
+    workers.advance(25);
+    assertEquals(List.of(), workers.polledIds());
+    workers.advance(75);
+    assertEquals(List.of("no heartbeat within heartbeat_timeout PT1M"), errors("job-0"));
   }
 
   @Test

@@ -209,6 +209,8 @@ public enum LogFeature {
   WAITING_TIMES(VERSION_2_0),
   /// A one-time job has one pending execution, and its executions wait for each other.
   ONE_PENDING_EXECUTION(VERSION_2_0),
+  /// A heartbeat with a stack trace reports a crash, and an expired lease names its likely cause.
+  CRASH_REPORTS(VERSION_2_0),
   /// A job that the server has paused stays unhealthy until it is resumed, even after a success.
   PAUSE_OUTLASTS_SUCCESS(VERSION_2_0);
 

@@ -65,6 +65,9 @@ final class OutputLimiter {
           new LeaseCommand.Report(
               report.lease(), fail.brief(BRIEF_ERROR_BYTES), report.retry(), noted(output, null));
       case LeaseReport.Fail _, LeaseReport.Complete _ -> report.with(noted(output, result));
+      // Without its stack trace, the report of a crash would extend the lease.
+      case LeaseReport.Heartbeat _ when output.stackTrace() != null ->
+          report.with(new AttemptOutput(null, DROPPED, null));
       // A note would replace or interrupt the log that the attempt has stored so far.
       default -> report.with(new AttemptOutput(null, null, result));
     };

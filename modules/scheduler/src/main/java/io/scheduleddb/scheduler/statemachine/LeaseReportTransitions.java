@@ -72,6 +72,9 @@ final class LeaseReportTransitions {
         && !UndeliveredLeases.wasLastResponse(lease, context)) {
       return UNCHANGED;
     }
+    if (CrashReports.isCrash(report, context)) {
+      return CrashReports.store(report.output(), lease, context);
+    }
     if (lease.isOfWorker()) {
       context
           .events()

@@ -57,11 +57,8 @@ final class LeaseTransitions {
         || context.now().isAfter(expire.decidedAt().plus(LeaseCommand.ExpireLease.MAX_AGE))) {
       return new Reply.Stale();
     }
-    StoredLease.Timing timing = lease.timing();
-    String message =
-        timing.workDeadline().isAfter(timing.expiresAt())
-            ? "no heartbeat within heartbeat_timeout " + timing.terms().heartbeatTimeout()
-            : "not finished within work_timeout " + timing.terms().workTimeout();
+    String crash = CrashReports.stackTrace(lease, context);
+    String message = CrashReports.expiryMessage(lease, crash, context);
     Attempt attempt =
         attempt(lease, null, ErrorType.LEASE_EXPIRED, message, null, context)
             .with(new AttemptDiagnostics(expire.traceId(), null));
@@ -70,7 +67,9 @@ final class LeaseTransitions {
       context.putNote(lease.job(), lease.due(), ExecutionNote.EXPIRED_AHEAD, lease.fence());
       LeaseReleases.release(lease, Duration.ZERO, context);
     } else {
-      AttemptOutputs.expired(lease, context);
+      if (crash == null) {
+        AttemptOutputs.expired(lease, context);
+      }
       end(lease, Phase.EXPIRED, attempt, expire.verdict(), false, context);
     }
     return new Reply.Done();

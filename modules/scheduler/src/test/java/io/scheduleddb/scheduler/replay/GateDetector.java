@@ -27,6 +27,7 @@ public final class GateDetector implements Predicate<String> {
           "QueueOrderTest#aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade",
           "QueueOrderTest#anUnknownHandlerBlocksItsKeyDuringARollingUpgrade",
           "CrashingJobsTest#retriesShareAWorkerDuringARollingUpgrade",
+          "CrashingJobsTest#aCrashReportIsAnOrdinaryHeartbeatDuringARollingUpgrade",
           "ExpiringRetriesTest#aQueuedRetryIsKeptDuringARollingUpgrade",
           "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
           "UpgradedWaitsTest#aSleepOfRelease12ContinuesWithOrdersAndEvents",

@@ -38,7 +38,7 @@ public final class ReportForm {
 
   /// The kinds of report, with the fields that each accepts.
   public enum Kind {
-    HEARTBEAT("progress message checkpoint log"),
+    HEARTBEAT("progress message checkpoint log stack_trace"),
     COMPLETE("result result_truncated log"),
     FAIL(
         "error final shutdown rate_limited whole_queue retry_after result result_truncated checkpoint log stack_trace step"),
