@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.coordination.QueuedRetries;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.coordination.WorkerPolls;
@@ -187,7 +188,8 @@ public final class Scheduler {
     CallSender callSender = withCredentials(delegation.callSender(), cipher);
     fence.connect(replicator::mayDeliver);
     StandbyPolls polls = new StandbyPolls(options.node(), clock);
-    stateMachine.serve(polls);
+    QueuedRetries queuedRetries = new QueuedRetries(store.reader(), clock);
+    stateMachine.serve(polls, queuedRetries);
     EntrySharing sharing = new EntrySharing(replicator, store.reader(), polls);
     CommandSender commandSender = new CommandSender(replicator, inbox, sharing::submit);
     DueTimes dueTimes = new DueTimes(calendars);
@@ -261,6 +263,7 @@ public final class Scheduler {
                         traces,
                         clock),
                     polls,
+                    queuedRetries,
                     stateMachine.workSignal())),
             notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, checks, traces, withCredentials(calls, cipher)),

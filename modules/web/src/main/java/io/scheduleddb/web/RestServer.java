@@ -74,7 +74,7 @@ public final class RestServer implements AutoCloseable {
   private final RequestMemory memory = RequestMemory.ofHeap();
   private final WaitingWorkers waitingWorkers = new WaitingWorkers();
   private final RecentWorkers recentWorkers = new RecentWorkers();
-  private final WorkerDirectory workers = new WorkerDirectory(recentWorkers);
+  private final WorkerDirectory workers = new WorkerDirectory(recentWorkers, waitingWorkers);
   private final ConnectionDrain drain = new ConnectionDrain(System::nanoTime);
   private final BacklogHistory backlogs = new BacklogHistory();
   private final BacklogSampler sampler = new BacklogSampler(lifecycle, backlogs);
@@ -110,7 +110,7 @@ public final class RestServer implements AutoCloseable {
                 options.node(),
                 options.version(),
                 options.restrictsConnections()),
-            new LeaseEndpoints(waitingWorkers, recentWorkers, telemetry.deliveries()),
+            new LeaseEndpoints(waitingWorkers, recentWorkers, workers, telemetry.deliveries()),
             workers,
             backlogs);
     Routes routes = new Routes(Stream.concat(endpoints.stream(), extraEndpoints.stream()).toList());

@@ -2,14 +2,14 @@
 import { html } from '../standalone.module.js';
 import { RangeTabs } from '../charts/stats-charts.js';
 import { muted, namespaceColumn, relativeTime, table } from '../components/data.js';
-import { FilterBar, TextFilter } from '../components/filters.js';
+import { FilterBar, TextFilter, withTimeRange } from '../components/filters.js';
 import { Empty, ErrorNotice, loaded, Page, Panel } from '../components/page.js';
 import { useExcerpt } from '../components/paging.js';
 import { CountProgress, mostFrequentError, totalsBy, useCauses } from '../executions/failure-causes.js';
 import { get } from '../lib/api.js';
-import { count, plural } from '../lib/format.js';
+import { count, percent, plural } from '../lib/format.js';
 import { attemptsLink, filterOf, query, queuePath } from '../lib/links.js';
-import { linkOf } from '../lib/namespace.js';
+import { linkOf, pathOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 import { missingWorkers } from '../queues/queue-parts.js';
 
@@ -18,27 +18,60 @@ const MAX_QUEUES = 1_000;
 const MAX_HANDLERS = 100;
 const MAX_ROWS = 200;
 const MAX_TAGS = 6;
+/** The successes of each worker take a search, so only those with the most failures get a share. */
+const MAX_SHARES = 50;
+const SHARE_REFRESH_SECONDS = 30;
+/** The ranking credits each worker with this many successes, so that one failure out of one isn't the worst. */
+const ASSUMED_SUCCESSES = 10;
 
 /**
  * @import { Cause, Total } from '../executions/failure-causes.js'
- * @typedef {Partial<Api.ConnectedWorker> & {failures?: Total}} Row it has no `last_seen` if it isn't connected
+ * @typedef {Partial<Api.ConnectedWorker> & {failures?: Total, counts?: Api.ExecutionCounts}} Row it has no `last_seen`
+ *   if it isn't connected
+ * @typedef {Map<string, Api.ExecutionCounts>} CountsByWorker
  */
 
 /** @type {(row: {namespace?: string, worker?: string}) => string} */
 const keyOf = row => `${row.namespace}/${row.worker ?? ''}`;
 
-/** @type {(workers: Api.ConnectedWorker[], causes: Cause[], filter: Filter) => Row[]} most failures first */
-function rowsOf(workers, causes, { queue, name = '' }) {
+/** @type {(causes: Cause[], scope: Filter) => Source<CountsByWorker>} the executions of the workers that have failed */
+function useWorkerCounts(causes, scope) {
+  const failing = totalsBy(causes.filter(cause => cause.worker), 'worker').slice(0, MAX_SHARES);
+  return useData(async show => {
+    /** @type {CountsByWorker} */
+    const counts = new Map();
+    for (const total of failing) {
+      const filter = query({ ...withTimeRange(scope), worker: total.worker });
+      counts.set(keyOf(total), await get(pathOf(total, `/executions/counts${filter}`)));
+      if (!show(new Map(counts))) {
+        break;
+      }
+    }
+    return counts;
+  }, [scope, failing.map(keyOf).sort()], SHARE_REFRESH_SECONDS);
+}
+
+/** @type {(row: Row, assumedSuccesses?: number) => number} 0 if it isn't known */
+const failedShare = ({ failures, counts }, assumedSuccesses = 0) =>
+  failures && counts ? failures.count / (failures.count + counts.completed + assumedSuccesses) : 0;
+
+/**
+ * Returns the workers, beginning with the highest share of failed attempts.
+ * @type {(workers: Api.ConnectedWorker[], causes: Cause[], counts: CountsByWorker|undefined, filter: Filter) => Row[]}
+ */
+function rowsOf(workers, causes, counts, { queue, name = '' }) {
   /** @type {Map<string, Row>} */
   const rows = new Map(workers.map(worker => [keyOf(worker), worker]));
   for (const failures of totalsBy(causes.filter(cause => cause.handler || cause.worker), 'worker')) {
     const { namespace, worker } = failures;
-    rows.set(keyOf(failures), { namespace, worker, ...rows.get(keyOf(failures)), failures });
+    const key = keyOf(failures);
+    rows.set(key, { namespace, worker, ...rows.get(key), failures, counts: counts?.get(key) });
   }
   return [...rows.values()]
     .filter(row => !queue || row.failures || row.queues?.includes(queue))
     .filter(row => [row.worker, ...row.handlers ?? []].join().toLowerCase().includes(name.toLowerCase()))
-    .sort((a, b) => (b.failures?.count ?? 0) - (a.failures?.count ?? 0));
+    .sort((a, b) => failedShare(b, ASSUMED_SUCCESSES) - failedShare(a, ASSUMED_SUCCESSES)
+      || (b.failures?.count ?? 0) - (a.failures?.count ?? 0));
 }
 
 /** @param {PageProps} props */
@@ -48,10 +81,11 @@ export function WorkersPage({ route, can }) {
   const source = useData(() => get('/executions/workers'), [], 5);
   const scope = { since: range, queue: filter.queue };
   const causes = useCauses(scope);
+  const counts = useWorkerCounts(causes.data?.items ?? [], scope);
   const isCounted = Boolean(causes.data && !causes.data.next);
   const filtering = { filter, onChange };
   const content = loaded(source, ({ workers, complete }) => {
-    const rows = rowsOf(workers, causes.data?.items ?? [], filter);
+    const rows = rowsOf(workers, causes.data?.items ?? [], counts.data, filter);
     const seesAll = complete && can.all;
     const none = Object.keys(filter).length > 0
       ? 'No connected worker matches.'
@@ -128,6 +162,13 @@ const workerTable = (rows, scope, { isCounted, seesAll }) => table(rows, [
         ${count(failures.count)}${!isCounted && '+'}
       </a>
       <div class="sub">latest ${relativeTime(failures.last_at, 'narrow')}</div>` : isCounted ? '0' : muted('–'),
+  },
+  rows.some(row => row.failures) && {
+    label: 'Failure rate',
+    class: 'number',
+    cell: row => row.counts
+      ? `${row.counts.incomplete.includes('completed') ? 'up to ' : ''}${percent(failedShare(row))}`
+      : muted('–'),
   },
   rows.some(row => row.failures)
     && { label: 'Most frequent error', class: 'text', cell: row => row.failures && mostFrequentError(row.failures) },

@@ -46,13 +46,15 @@ final class EndpointTable {
             false,
             node,
             new KeylessRequests(new MeterFactory(exposition.registry())));
+    WorkerDirectory workers = new WorkerDirectory(new RecentWorkers(), new WaitingWorkers());
     return Endpoints.all(
         new HealthEndpoints("n", "v", new NodeChecks(node, 0), Map.of()),
         exposition,
         new SigningKeyEndpoints(List::of, null),
         new SessionEndpoints(control, null, "n", "v", true),
-        new LeaseEndpoints(new WaitingWorkers(), new RecentWorkers(), Telemetry.Deliveries.NONE),
-        new WorkerDirectory(new RecentWorkers()),
+        new LeaseEndpoints(
+            new WaitingWorkers(), new RecentWorkers(), workers, Telemetry.Deliveries.NONE),
+        workers,
         new BacklogHistory());
   }
 }

@@ -6,15 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.web.body.MemoryPool;
+import io.scheduleddb.web.lease.RecentWorkers;
+import io.scheduleddb.web.lease.WaitingWorkers;
+import io.scheduleddb.web.lease.WorkerDirectory;
+import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +112,51 @@ final class LongPollTest {
               () -> all.tryReserve(Runtime.getRuntime().maxMemory()),
               it -> it);
     }
+  }
+
+  @Test
+  void aRetryGoesToAnotherWaitingWorker() throws Exception {
+    failOnce();
+    Socket broken = waiting(POLL, pollOf("broken"));
+    Socket healthy = waiting(POLL, pollOf("healthy"));
+    server.scheduler.advance(Duration.ofSeconds(2));
+    assertTrue(body(healthy).contains("\"attempt\":2"));
+    assertEquals(0, broken.getInputStream().available());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"healthy", "broken"})
+  void aRetryIsBrieflyLeftToAnotherWorkerThatWaitsOnAnotherNode(String remote) throws Exception {
+    WaitingWorkers there = new WaitingWorkers();
+    WorkerDirectory member = new WorkerDirectory(new RecentWorkers(), there);
+    server.rest.connect(
+        (PeerLink)
+            Proxy.newProxyInstance(
+                PeerLink.class.getClassLoader(),
+                new Class<?>[] {PeerLink.class},
+                (_, _, arguments) ->
+                    CompletableFuture.completedFuture(
+                        member.respond((byte[]) arguments[2], Instant.EPOCH))));
+    failOnce();
+    server.scheduler.advance(Duration.ofSeconds(2));
+    try (var _ = there.add(new LeaseRequest("q", List.of("h"), remote, 1, null))) {
+      int before = server.spy.invocations("passOnRetry").size();
+      // No other worker takes it, so this poll does after all.
+      assertTrue(server.post(POLL, pollOf("broken")).body().contains("\"attempt\":2"));
+      int looks = server.spy.invocations("passOnRetry").size() - before;
+      assertEquals(remote.equals("healthy"), looks > 1);
+    }
+  }
+
+  private static String pollOf(String worker) {
+    return BODY.replace("}", ",\"worker\":\"" + worker + "\"}");
+  }
+
+  private void failOnce() {
+    server.create(JOB.replace("}", ",\"retry\":{\"initial_backoff\":\"1s\",\"jitter\":\"none\"}}"));
+    String leases = server.post(POLL, pollOf("broken")).body();
+    String token = leases.replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1");
+    assertEquals(200, server.post("/leases/" + token + "/fail", "{\"error\":\"x\"}").statusCode());
   }
 
   @Test

@@ -27,6 +27,12 @@ public interface LeaseService {
   ///   returns true, the poll is chosen
   StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen);
 
+  /// Keeps a poll that has found work from leasing a retry that its own worker has failed. If
+  /// another worker [stands by][#standBy] on this node, its poll is logged first. Doesn't block.
+  ///
+  /// @return the retry's handler if this node has no other worker for it, and otherwise null
+  @Nullable String passOnRetry(LeaseRequest request);
+
   /// Leases up to `request.total()` executions, or fewer if their payloads are large. Writes
   /// nothing to the log unless this node's store has an execution that the request could lease now,
   /// so a call that finds nothing is cheap.

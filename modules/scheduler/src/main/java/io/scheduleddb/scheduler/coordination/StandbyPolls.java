@@ -106,28 +106,44 @@ public final class StandbyPolls {
   /// Implements [io.scheduleddb.api.log.StateMachine#piggyback].
   public void piggyback(List<Command> batch, Function<Command, CompletableFuture<Reply>> append) {
     if (!isEmpty()) {
-      serve(expectedWork(batch), append);
+      serve(expectedWork(batch), null, append);
     }
   }
 
   /// Chooses a poll for an execution of `spec` that the dispatcher has just queued.
-  public void follow(JobSpec spec, Function<Command, CompletableFuture<Reply>> append) {
+  ///
+  /// @param except the worker that has failed the previous attempt, or null
+  public void follow(
+      JobSpec spec, @Nullable String except, Function<Command, CompletableFuture<Reply>> append) {
     Map<QueueHandler, Integer> work = new HashMap<>();
     count(spec, work);
-    serve(work, append);
+    serve(work, except, append);
+  }
+
+  /// Chooses a poll of another worker for a retry that `except` has failed. Returns whether there
+  /// was one.
+  public boolean passOn(
+      QueueHandler retry, String except, Function<Command, CompletableFuture<Reply>> append) {
+    Poll poll = choose(retry, except);
+    if (poll != null) {
+      poll.log(append);
+    }
+    return poll != null;
   }
 
   private void serve(
-      Map<QueueHandler, Integer> work, Function<Command, CompletableFuture<Reply>> append) {
+      Map<QueueHandler, Integer> work,
+      @Nullable String except,
+      Function<Command, CompletableFuture<Reply>> append) {
     for (int chosen = 0; !work.isEmpty() && chosen < MAX_POLLS_PER_BATCH; ) {
       QueueHandler first = work.keySet().iterator().next();
-      Poll poll = choose(first);
+      Poll poll = choose(first, except);
       if (poll == null) {
         work.remove(first);
       } else {
         chosen++;
         subtract(poll.request, work);
-        var _ = append.apply(new TakeLeases(poll.request, node)).whenComplete(poll::applied);
+        poll.log(append);
       }
     }
   }
@@ -178,10 +194,12 @@ public final class StandbyPolls {
     }
   }
 
-  private synchronized @Nullable Poll choose(QueueHandler work) {
+  private synchronized @Nullable Poll choose(QueueHandler work, @Nullable String except) {
     int searched = 0;
     for (Poll poll : byQueue.getOrDefault(work.queue(), Set.of())) {
-      if (poll.request.handlers().contains(work.handler()) && poll.isOpen.getAsBoolean()) {
+      if (poll.request.handlers().contains(work.handler())
+          && (except == null || !except.equals(poll.request.worker()))
+          && poll.isOpen.getAsBoolean()) {
         remove(poll);
         return poll;
       }
@@ -227,6 +245,10 @@ public final class StandbyPolls {
       this.identity = new Identity(request);
       this.isOpen = isOpen;
       this.grant = grant;
+    }
+
+    private void log(Function<Command, CompletableFuture<Reply>> append) {
+      var _ = append.apply(new TakeLeases(request, node)).whenComplete(this::applied);
     }
 
     private void applied(Reply result, @Nullable Throwable failure) {

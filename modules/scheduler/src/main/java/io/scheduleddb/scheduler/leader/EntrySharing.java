@@ -3,12 +3,14 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.QueuedRetries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.policy.DeferralRules;
 import java.util.ArrayList;
@@ -24,19 +26,25 @@ public record EntrySharing(Replicator replicator, JobStore.Reader reader, Standb
     if (command instanceof ExecutionCommand.RecordAttempt record && mayDefer(record)) {
       return replicator.submitDeferred(record);
     }
-    Job job =
-        command.unwrapped() instanceof QueueCommand.Enqueue enqueue && !polls.isEmpty()
-            ? reader.job(enqueue.entry().job())
-            : null;
-    if (job != null) {
-      List<CompletableFuture<Reply>> reply = new ArrayList<>(1);
-      replicator.together(() -> {
-        reply.add(replicator.submit(command));
-        polls.follow(job.spec(), replicator::submit);
-      });
-      return reply.getFirst();
+    return command.unwrapped() instanceof QueueCommand.Enqueue enqueue && !polls.isEmpty()
+        ? submitWithPoll(command, enqueue)
+        : replicator.submit(command);
+  }
+
+  /// The worker that has failed the previous attempt isn't chosen. Its poll wakes up like any
+  /// other, so that the workers of other nodes get their chance.
+  private CompletableFuture<Reply> submitWithPoll(Command command, QueueCommand.Enqueue enqueue) {
+    Job job = reader.job(enqueue.entry().job());
+    if (job == null) {
+      return replicator.submit(command);
     }
-    return replicator.submit(command);
+    StoredLease.Holder failedBy = QueuedRetries.failedBy(enqueue, reader);
+    List<CompletableFuture<Reply>> reply = new ArrayList<>(1);
+    replicator.together(() -> {
+      reply.add(replicator.submit(command));
+      polls.follow(job.spec(), failedBy == null ? null : failedBy.worker(), replicator::submit);
+    });
+    return reply.getFirst();
   }
 
   /// A failover would turn the unrecorded success of an at-most-once call into `unknown`.

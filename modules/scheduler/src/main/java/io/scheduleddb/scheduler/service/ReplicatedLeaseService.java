@@ -30,6 +30,7 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.coordination.QueuedRetries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.HoldProbes;
@@ -54,6 +55,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final JobStore.Reader reader;
   private final LeaseTokens tokens;
   private final StandbyPolls polls;
+  private final QueuedRetries queuedRetries;
   private final WorkSignal signal;
   private final LeaseReporter reporter;
   private final RetryRules retries;
@@ -61,12 +63,17 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final InstantSource clock;
 
   public ReplicatedLeaseService(
-      String node, LeaseReporter reporter, StandbyPolls polls, WorkSignal signal) {
+      String node,
+      LeaseReporter reporter,
+      StandbyPolls polls,
+      QueuedRetries queuedRetries,
+      WorkSignal signal) {
     this.node = node;
     this.commandClient = reporter.commandClient();
     this.reader = commandClient.reader();
     this.tokens = reporter.tokens();
     this.polls = polls;
+    this.queuedRetries = queuedRetries;
     this.signal = signal;
     this.reporter = reporter;
     this.retries = reporter.retries().retries();
@@ -94,6 +101,21 @@ public final class ReplicatedLeaseService implements LeaseService {
     boolean hasKey = tokens.hasKey();
     return polls.add(
         request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
+  }
+
+  @Override
+  public @Nullable String passOnRetry(LeaseRequest request) {
+    QueueTicket retry = queuedRetries.ownRetry(request);
+    if (retry == null) {
+      return null;
+    }
+    String handler = Objects.requireNonNull(retry.work()).handler();
+    boolean isPassed =
+        polls.passOn(
+            new LeaseCommand.QueueHandler(request.queue(), handler),
+            Objects.requireNonNull(request.worker()),
+            commandClient.replicator()::submit);
+    return isPassed ? null : handler;
   }
 
   @Override

@@ -142,6 +142,11 @@ final class AwaitedWorkers {
     }
 
     @Override
+    public @Nullable String passOnRetry(LeaseRequest request) {
+      return leases.passOnRetry(request);
+    }
+
+    @Override
     public List<GrantedLease> take(LeaseRequest request) {
       return lease(request);
     }

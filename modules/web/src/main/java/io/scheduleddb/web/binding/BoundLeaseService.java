@@ -44,6 +44,12 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
   }
 
   @Override
+  public @Nullable String passOnRetry(LeaseRequest request) {
+    requireWholeQueue(binding, request.queue());
+    return all.passOnRetry(request);
+  }
+
+  @Override
   public List<GrantedLease> lease(LeaseRequest request) {
     requireWholeQueue(binding, request.queue());
     return all.lease(request);

@@ -65,6 +65,18 @@ public final class WaitingWorkers {
     polls.getOrDefault(queue, Map.of()).values().forEach(WaitingWorkers::wakeOne);
   }
 
+  /// Returns up to `limit` different workers that wait for a handler. The name is empty for those
+  /// that give none.
+  synchronized List<String> workers(String queue, String handler, int limit) {
+    return polls.getOrDefault(queue, Map.of()).entrySet().stream()
+        .filter(group -> group.getKey().contains(handler))
+        .flatMap(group -> group.getValue().stream())
+        .map(poll -> Objects.requireNonNullElse(poll.request.worker(), ""))
+        .distinct()
+        .limit(limit)
+        .toList();
+  }
+
   /// Prefers an idle poll to one that is looking for work, which may be waiting for the log.
   private static void wakeOne(Set<Poll> group) {
     Poll chosen = null;

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.lease;
 
 import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.NodeServices;
@@ -30,20 +31,28 @@ import org.jspecify.annotations.Nullable;
 /// The request lists queue names, one on each line. The response has four values for each worker,
 /// as [DataOutputStream] writes them: its queue, its name, its handlers separated by spaces, and
 /// the time of its latest poll in milliseconds.
+///
+/// A request that consists of a queue, a space and a handler asks for [WaitingWorkers] instead.
+/// Release 1.5 knows no such queue, and responds with none.
 public final class WorkerDirectory {
   /// A member that doesn't respond in time only leaves its workers out.
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
+  /// The [#TIMEOUT] of a request that delays a poll.
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(50);
+
   private static final int MAX_RESPONSE_BYTES = 256 << 10;
 
   private final RecentWorkers local;
+  private final WaitingWorkers waiting;
   private volatile @Nullable PeerLink link;
 
   /// @param isComplete false if a member didn't respond, or had to shorten its response
   public record Pollers(Map<String, List<WorkerStatus>> byQueue, boolean isComplete) {}
 
-  public WorkerDirectory(RecentWorkers local) {
+  public WorkerDirectory(RecentWorkers local, WaitingWorkers waiting) {
     this.local = local;
+    this.waiting = waiting;
   }
 
   /// Sets the link to the other members. A test node has none.
@@ -56,11 +65,27 @@ public final class WorkerDirectory {
   /// @param askMembers false to return only the workers that poll this node
   public Pollers pollers(Set<String> queues, NodeServices node, boolean askMembers) {
     Map<String, List<WorkerStatus>> all = local.of(queues, node.clock().instant());
+    boolean isComplete =
+        !askMembers || queues.isEmpty() || ask(String.join("\n", queues), TIMEOUT, node, all);
+    return new Pollers(all, isComplete);
+  }
+
+  /// Returns whether a worker other than that of `poll` waits for `handler` on another node.
+  public boolean hasOtherWaiting(LeaseRequest poll, String handler, NodeServices node) {
+    Map<String, List<WorkerStatus>> found = new HashMap<>();
+    var _ = ask(poll.queue() + " " + handler, POLL_TIMEOUT, node, found);
+    return found.getOrDefault(poll.queue(), List.of()).stream()
+        .anyMatch(other -> !other.name().equals(poll.worker()));
+  }
+
+  /// Adds the other members' workers to `all`, and returns whether none is missing.
+  private boolean ask(
+      String text, Duration timeout, NodeServices node, Map<String, List<WorkerStatus>> all) {
     PeerLink peers = link;
-    if (peers == null || !askMembers || queues.isEmpty()) {
-      return new Pollers(all, true);
+    if (peers == null) {
+      return true;
     }
-    byte[] request = String.join("\n", queues).getBytes(StandardCharsets.UTF_8);
+    byte[] request = text.getBytes(StandardCharsets.UTF_8);
     ClusterView view = node.replicator().view();
     List<CompletableFuture<Optional<byte[]>>> responses = new ArrayList<>();
     for (ClusterView.Member member : view.members()) {
@@ -68,26 +93,23 @@ public final class WorkerDirectory {
       if (address != null && !member.id().equals(view.peer())) {
         responses.add(
             peers
-                .send(address, PeerLink.Topic.WORKERS, request, TIMEOUT)
+                .send(address, PeerLink.Topic.WORKERS, request, timeout)
                 .thenApply(Optional::of)
                 .exceptionally(_ -> Optional.empty())
-                .completeOnTimeout(Optional.empty(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
       }
     }
     List<byte[]> received = responses.stream().flatMap(each -> each.join().stream()).toList();
     received.forEach(response -> read(response, all));
-    return new Pollers(
-        all,
-        received.size() == responses.size()
-            && received.stream().allMatch(each -> each.length < MAX_RESPONSE_BYTES));
+    return received.size() == responses.size()
+        && received.stream().allMatch(each -> each.length < MAX_RESPONSE_BYTES);
   }
 
   /// Responds to another member's request.
   public byte[] respond(byte[] request, Instant now) {
-    Set<String> queues = Set.copyOf(new String(request, StandardCharsets.UTF_8).lines().toList());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      for (var queue : local.of(queues, now).entrySet()) {
+      for (var queue : find(new String(request, StandardCharsets.UTF_8), now).entrySet()) {
         for (WorkerStatus worker : merged(queue.getValue())) {
           if (out.size() < MAX_RESPONSE_BYTES) {
             out.writeUTF(queue.getKey());
@@ -101,6 +123,19 @@ public final class WorkerDirectory {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
+  }
+
+  private Map<String, List<WorkerStatus>> find(String request, Instant now) {
+    String[] parts = request.split(" ", 2);
+    if (parts.length == 1) {
+      return local.of(Set.copyOf(request.lines().toList()), now);
+    }
+    // Of two workers, at least one isn't the one that asks.
+    return Map.of(
+        parts[0],
+        waiting.workers(parts[0], parts[1], 2).stream()
+            .map(name -> new WorkerStatus(name, List.of(parts[1]), 0, now))
+            .toList());
   }
 
   private static void read(byte[] response, Map<String, List<WorkerStatus>> into) {

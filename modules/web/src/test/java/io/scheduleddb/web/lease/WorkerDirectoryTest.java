@@ -59,7 +59,7 @@ final class WorkerDirectoryTest {
     remote.seen(poll("q", null, "x"), NOW);
     remote.seen(poll("unasked", "w", "x"), NOW);
     recent.seen(poll("q", "wörker", "a"), NOW.minusSeconds(1));
-    WorkerDirectory directory = new WorkerDirectory(recent);
+    WorkerDirectory directory = new WorkerDirectory(recent, new WaitingWorkers());
     WorkerStatus local = new WorkerStatus("wörker", List.of("a"), 0, NOW.minusSeconds(1));
     try (InProcessScheduler scheduler = new InProcessScheduler()) {
       StubCluster cluster = new StubCluster();
@@ -75,7 +75,7 @@ final class WorkerDirectoryTest {
       directory.connect(
           link(request ->
               CompletableFuture.completedFuture(
-                  new WorkerDirectory(remote).respond(request, NOW))));
+                  new WorkerDirectory(remote, new WaitingWorkers()).respond(request, NOW))));
       Map<String, List<WorkerStatus>> all = directory.pollers(Set.of("q"), node, true).byQueue();
       assertEquals(Set.of("q"), all.keySet());
       assertEquals(

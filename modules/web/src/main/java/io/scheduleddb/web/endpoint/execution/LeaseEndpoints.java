@@ -23,6 +23,7 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.lease.RecentWorkers;
 import io.scheduleddb.web.lease.WaitingWorkers;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.resource.LeaseWriter;
 import io.scheduleddb.web.resource.PollForm;
 import java.time.Duration;
@@ -33,7 +34,10 @@ import java.util.regex.Pattern;
 
 /// The endpoints that open and list leases.
 public record LeaseEndpoints(
-    WaitingWorkers waiting, RecentWorkers recent, Telemetry.Deliveries telemetry) {
+    WaitingWorkers waiting,
+    RecentWorkers recent,
+    WorkerDirectory directory,
+    Telemetry.Deliveries telemetry) {
   public static final Set<String> QUERY =
       Set.of("queue", "job", "cursor", "limit", QueryParameters.CONSISTENCY);
 
@@ -73,7 +77,7 @@ public record LeaseEndpoints(
       telemetry.handlerSeen(new HandlerKey(request.queue(), ResumableHandlers.plain(handler)));
     }
     try (WaitingWorkers.Poll poll = waiting.add(request)) {
-      List<GrantedLease> leases = new LongPoll(exchange, request, poll).run(wait);
+      List<GrantedLease> leases = new LongPoll(exchange, request, poll, directory).run(wait);
       poll.leased(leases.size());
       return leases;
     }

@@ -12,6 +12,7 @@ import io.scheduleddb.web.connection.ClientConnection;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.lease.WaitingWorkers;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,21 +37,34 @@ final class LongPoll {
   /// work.
   private static final Duration RECHECK_AFTER = Duration.ofMillis(1);
 
+  /// How long a poll leaves a retry to a worker that waits on another node. That worker needs a few
+  /// round trips, so this limit matters only if it has just left or its node lags.
+  private static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(100);
+
   private final ApiRequest exchange;
   private final LeaseService service;
   private final LeaseRequest request;
   private final WaitingWorkers.Poll poll;
+  private final WorkerDirectory directory;
 
   /// Filled by the thread that chooses the poll, and untouched by this one until the standby ends.
   private final MemoryPool.Part memoryIfChosen;
 
   private volatile boolean isDisconnected;
 
-  LongPoll(ApiRequest exchange, LeaseRequest request, WaitingWorkers.Poll poll) {
+  /// Until when the retry that is next is left to another node, in `nanoTime`; null without one.
+  private @Nullable Long handoverEnd;
+
+  LongPoll(
+      ApiRequest exchange,
+      LeaseRequest request,
+      WaitingWorkers.Poll poll,
+      WorkerDirectory directory) {
     this.exchange = exchange;
     this.service = exchange.parts().services().leases();
     this.request = request;
     this.poll = poll;
+    this.directory = directory;
     this.memoryIfChosen = exchange.memory().sibling();
   }
 
@@ -75,6 +89,7 @@ final class LongPoll {
     }
     // Finding nothing takes a round trip to the leader, during which no memory may be reserved.
     if (service.hasWork(request, Consistency.LINEARIZABLE)) {
+      var _ = service.passOnRetry(request);
       return lease();
     }
     exchange.confirmKey();
@@ -97,8 +112,10 @@ final class LongPoll {
     boolean hasWork;
     boolean goesOn;
     try {
-      hasWork = service.hasWork(request, consistency());
-      goesOn = hasWork || await(standby, deadline);
+      boolean isReady = service.hasWork(request, consistency());
+      Long until = handOver(isReady ? service.passOnRetry(request) : null);
+      hasWork = isReady && until == null;
+      goesOn = hasWork || await(standby, until == null || until - deadline > 0 ? deadline : until);
     } catch (RuntimeException e) {
       List<GrantedLease> leases = standby.withdraw() ? List.of() : leasesOf(standby);
       if (leases.isEmpty()) {
@@ -109,6 +126,22 @@ final class LongPoll {
     List<GrantedLease> leases =
         !standby.withdraw() ? leasesOf(standby) : hasWork ? lease() : List.of();
     return leases.isEmpty() && (!goesOn || isDisconnected || poll.isSuperseded()) ? null : leases;
+  }
+
+  /// Returns until when to leave a retry that this worker has failed to a worker on another node,
+  /// or null if none is waiting. The leader would otherwise always win the race for it.
+  ///
+  /// @param handler that of the retry, or null if the poll hasn't found one
+  private @Nullable Long handOver(@Nullable String handler) {
+    if (handler == null) {
+      handoverEnd = null;
+      return null;
+    }
+    if (handoverEnd == null) {
+      boolean hasOther = directory.hasOtherWaiting(request, handler, exchange.parts());
+      handoverEnd = System.nanoTime() + (hasOther ? HANDOVER_TIMEOUT.toNanos() : 0);
+    }
+    return handoverEnd - System.nanoTime() > 0 ? handoverEnd : null;
   }
 
   /// A node without a leader must fail its polls, so that their workers move to another node.
