@@ -4743,7 +4743,7 @@ components:
     KeyOverride:
       type: object
       additionalProperties: true
-      description: The limits of one concurrency key. `concurrency` replaces the queue's `key_concurrency`, and `rate` its `key_rate`. The queue must have the limit that is replaced
+      description: The limits of one concurrency key. `concurrency` replaces the queue's `key_concurrency`, and `rate` its `key_rate`. The other keys don't need a limit
       properties:
         concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with this key, from 1 to 1000'}
         rate: {$ref: '#/components/schemas/QueueRate'}

@@ -52,7 +52,7 @@ record QueueReader(SqliteJobStore store) implements QueueStore.Reader {
           tickets.ticket(job, due),
           crowded,
           queues.heldUntil(name),
-          !queue.takesTurns() || placement.key() == null
+          !queue.takesTurns(placement.key()) || placement.key() == null
               ? null
               : new TurnTable(session).keyLimit(name, placement.key()));
     });

@@ -100,7 +100,7 @@ function OverridesEditor({ input, attributes: { id }, onChange }) {
 export const KEY_OVERRIDES = {
   name: 'key_overrides',
   type: 'overrides',
-  description: 'Up to 100 concurrency keys can have their own concurrency or rate, if the queue has that limit per key',
+  description: 'Up to 100 concurrency keys can have their own concurrency or rate',
   custom: { codec: CODEC, editor: OverridesEditor },
 };
 

@@ -82,11 +82,15 @@ final class KeySettingsTest {
   void rejectsASettingWithoutTheOneThatItNeeds() {
     assertRejected("{'key_backoff':'release'}", "/key_backoff release requires order: fair");
     assertQuiet(TENANTS);
-    override("{'acme':{'concurrency':20,'rate':{'starts':50,'per':'1s'}}}");
     assertRejected("{'order':'oldest'}", "/key_backoff release requires order: fair");
-    assertRejected("{'key_concurrency':0}", "/key_overrides/acme/concurrency requires");
-    assertRejected("{'key_rate':null}", "/key_overrides/acme/rate requires a key_rate");
-    assertQuiet("{'key_rate':null,'key_overrides':{'acme':{'rate':null}}}");
+  }
+
+  @Test
+  void keepsAnOverrideWithoutALimitForTheOtherKeys() {
+    assertQuiet(TENANTS);
+    JsonObject before = override("{'acme':{'concurrency':20,'rate':{'starts':50,'per':'1s'}}}");
+    assertQuiet("{'key_concurrency':0,'key_rate':null}");
+    assertEquals(at(before, "/key_overrides"), at(override("{}"), "/key_overrides"));
   }
 
   @Test

@@ -47,13 +47,6 @@ public record Queue(
         "key concurrency",
         keyConcurrency);
     Invariant.check(keyBackoff == KeyBackoff.HOLD || order.fair(), "key backoff", keyBackoff);
-    for (KeyOverrides.Limits limits : keyOverrides.byKey().values()) {
-      Invariant.check(
-          (limits.concurrency() == 0 || keyConcurrency > 0)
-              && (limits.rate() == null || keyRate != null),
-          "override of a limit that the queue lacks",
-          limits);
-    }
   }
 
   /// Creates a queue with no signing secret and no notification rules.
@@ -123,14 +116,14 @@ public record Queue(
     return new Queue(name, null, 0, 1, false, null);
   }
 
-  /// Returns the maximum number of concurrent executions with a key; 0 for no limit. Every rule about
-  /// a key depends on this, and not on [#keyConcurrency].
+  /// Returns the maximum number of concurrent executions with a key; 0 for no limit. Every rule
+  /// about a key depends on this, and not on [#keyConcurrency].
   public int concurrencyOf(@Nullable String key) {
     KeyOverrides.Limits own = keyOverrides.of(key);
     return own == null || own.concurrency() == 0 ? keyConcurrency : own.concurrency();
   }
 
-  /// Returns the rate limit of a key. That is null only if [#keyRate] is.
+  /// Returns the rate limit of a key, or null if it has none.
   public @Nullable Rate rateOf(@Nullable String key) {
     KeyOverrides.Limits own = keyOverrides.of(key);
     return own == null || own.rate() == null ? keyRate : own.rate();
@@ -163,14 +156,15 @@ public record Queue(
     return paused || rate != null || concurrency > 0;
   }
 
-  /// Returns whether each key has at most one execution among those that can start next.
-  public boolean takesTurns() {
-    return order.fair() || keyRate != null;
+  /// Returns whether a key has at most one execution among those that can start next. Only such a
+  /// key can be held without its queue.
+  public boolean takesTurns(@Nullable String key) {
+    return order.fair() || rateOf(key) != null;
   }
 
   /// Returns whether executions start in any other than the default order.
   public boolean reorders() {
-    return takesTurns() || order.strictPriority();
+    return order.fair() || keyRate != null || order.strictPriority();
   }
 
   /// Returns a paused or resumed copy.

@@ -207,6 +207,9 @@ public enum LogFeature {
   /// A trigger and a scheduled time wait for each other, and under `fire_last`, a newer time takes
   /// the place of one that hasn't started.
   WAITING_TIMES(VERSION_2_0),
+  /// In a fair queue, the calls of one key leave room for those of others, and the hold of a key
+  /// outlasts its rate limit.
+  INDEPENDENT_KEYS(VERSION_2_0),
   /// A one-time job has one pending execution, and its executions wait for each other.
   ONE_PENDING_EXECUTION(VERSION_2_0),
   /// A heartbeat with a stack trace reports a crash, and an expired lease names its likely cause.

@@ -56,6 +56,7 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(50, PutQueue.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
+                .since(it -> format(it.queue()))
                 .auditSubject(it -> it.queue().name())
                 .locks(
                     it -> it.queue().paused() ? new CommandLock.OfQueue(it.queue().name()) : null)
@@ -109,6 +110,17 @@ public sealed interface QueueCommand extends Command {
                 .advancesNoJob());
 
     private Types() {}
+
+    /// Returns the oldest format for a queue. Release 1.5 can't read an override of a limit that
+    /// the other keys lack.
+    private static int format(Queue queue) {
+      boolean limitsSingleKeys =
+          queue.keyOverrides().byKey().values().stream()
+              .anyMatch(own ->
+                  (own.concurrency() > 0 && queue.keyConcurrency() == 0)
+                      || (own.rate() != null && queue.keyRate() == null));
+      return limitsSingleKeys ? LogFormat.VERSION_2_0 : LogFormat.OLDEST_WRITTEN;
+    }
 
     static void writePut(ProtoWriter out, PutQueue put) {
       Queue queue = put.queue();

@@ -6,7 +6,6 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -85,23 +84,20 @@ public record AttemptEvaluator(
   }
 
   /// Throttles the job's queue or key if the receiver responded with `Retry-After`, because the
-  /// receiver would reject the queue's other calls, too.
+  /// receiver would reject their other calls, too.
   private void throttleQueue(JobSpec spec, Attempt.Result result) {
-    String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
     Duration requestedDelay = result.retryAfter();
     boolean isThrottled =
         result.httpStatus() == ThrottledReceivers.TOO_MANY_REQUESTS
             || result.httpStatus() == UNAVAILABLE;
-    if (queue != null && requestedDelay != null && requestedDelay.isPositive() && isThrottled) {
-
-      // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
-      // only this attempt's retry.
-      Queue settings = context.reader().queues().queue(queue);
-      boolean onlyKey = settings != null && settings.keyRate() != null;
+    if (spec.placement().isNamed()
+        && requestedDelay != null
+        && requestedDelay.isPositive()
+        && isThrottled) {
       context
           .commandSender()
           .sendOnce(
-              ThrottledReceivers.hold(spec.placement(), onlyKey, result.endedAt(), requestedDelay));
+              ThrottledReceivers.hold(spec.placement(), false, result.endedAt(), requestedDelay));
     }
   }
 }

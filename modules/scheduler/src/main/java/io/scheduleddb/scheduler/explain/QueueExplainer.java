@@ -225,7 +225,7 @@ record QueueExplainer(JobStore.Reader reader) {
       text += ", which share one turn in the fair " + name(placement);
     }
     QueueTicket first =
-        queue.takesTurns() && placement.key() != null
+        queue.takesTurns(placement.key()) && placement.key() != null
             ? reader.queues().first(queue.name(), placement.key(), QueueTicket.Stage.READY)
             : null;
     String handler =

@@ -23,15 +23,15 @@ public record ThrottledReceivers(JobStore.Reader reader) {
   /// How long after an execution's first attempt the exemption applies.
   static final Duration MAX_EXEMPTION = Duration.ofDays(1);
 
-  /// Returns the command that holds a job's queue or key.
+  /// Returns the command that holds a job's key, if that takes turns, and otherwise its queue.
   ///
-  /// @param onlyKey whether to hold only the job's key, if it has one
+  /// @param isWholeQueue whether to hold the queue in any case
   public static QueueCommand.HoldQueue hold(
-      QueuePlacement placement, boolean onlyKey, Instant from, Duration delay) {
+      QueuePlacement placement, boolean isWholeQueue, Instant from, Duration delay) {
     return new QueueCommand.HoldQueue(
         placement.name(),
         from.plus(delay.compareTo(LONGEST_HOLD) < 0 ? delay : LONGEST_HOLD),
-        onlyKey ? placement.key() : null);
+        isWholeQueue ? null : placement.key());
   }
 
   /// Returns whether the holder of a lease has reported a rate limit. That is the user's own code

@@ -92,7 +92,7 @@ public final class QueueLimits {
     return override(key, "concurrency", jobs);
   }
 
-  /** Overrides {@link #keyRate(int, Duration)}, which the queue must have, for one key. */
+  /** Overrides {@link #keyRate(int, Duration)} for one key. */
   public QueueLimits keyRate(String key, int starts, Duration per) {
     return override(key, "rate", Map.of("starts", starts, "per", per.toString()));
   }

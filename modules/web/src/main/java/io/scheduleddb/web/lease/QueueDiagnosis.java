@@ -110,7 +110,7 @@ public record QueueDiagnosis(
         });
     if (demand.behindKeys() > 0) {
       String what =
-          details.queue().takesTurns()
+          hasTurns(details.queue())
               ? " for the turn or the limits of a concurrency key"
               : " for earlier jobs with the same concurrency key";
       // The numbers of the handlers include these jobs.
@@ -195,6 +195,11 @@ public record QueueDiagnosis(
 
   private static boolean isAmong(List<WorkerStatus> workers, WorkerStatus worker) {
     return workers.stream().anyMatch(each -> each.name().equals(worker.name()));
+  }
+
+  private static boolean hasTurns(Queue queue) {
+    return queue.takesTurns(null)
+        || queue.keyOverrides().byKey().keySet().stream().anyMatch(queue::takesTurns);
   }
 
   private static String jobsWait(int count) {

@@ -70,26 +70,6 @@ final class KeyOverrideFields {
     }
   }
 
-  /// Adds an error for each override of a limit that the queue doesn't have.
-  static void check(Queue.Changes queue, FieldErrors errors) {
-    queue
-        .keyOverrides
-        .byKey()
-        .forEach((key, limits) -> {
-          String at = FieldErrors.pointer("/key_overrides", key);
-          if (limits.concurrency() > 0 && queue.keyConcurrency == 0) {
-            errors.add(
-                at + "/concurrency",
-                "requires a key_concurrency of at least 1 for the other keys; set one, or remove this override");
-          }
-          if (limits.rate() != null && queue.keyRate == null) {
-            errors.add(
-                at + "/rate",
-                "requires a key_rate for the other keys; set one, or remove this override");
-          }
-        });
-  }
-
   static void write(String name, KeyOverrides overrides, JsonBuffer out) {
     out.name(name).open('{');
     overrides

@@ -128,7 +128,6 @@ public final class QueueFields {
           if (it.keyBackoff == Queue.KeyBackoff.RELEASE && !it.order.fair()) {
             errors.add("/key_backoff", "release requires order: fair; set that order, or hold");
           }
-          KeyOverrideFields.check(it, errors);
           errors.refuse();
         });
   }

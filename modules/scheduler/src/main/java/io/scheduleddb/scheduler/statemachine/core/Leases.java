@@ -68,6 +68,12 @@ public final class Leases {
     if (ticket != null && !ticket.placement().name().equals(lease.holder().queue())) {
       context.free(ticket.placement()); // The job was moved to another queue during its call.
     }
+    if (ticket != null
+        && ticket.stage() == Stage.ADMITTED
+        && context.queues().settings(ticket.placement().name()).reorders()
+        && context.has(LogFeature.INDEPENDENT_KEYS)) {
+      context.free(ticket.placement()); // A callback no longer counts among the admitted calls.
+    }
     ExecutionTransitions.markInProgress(job, context);
   }
 

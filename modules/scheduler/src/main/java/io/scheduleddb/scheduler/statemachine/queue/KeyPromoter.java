@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides which executions of a concurrency key can start next, and gives them their positions in
 /// the queue.
 ///
-/// A key promotes as many tickets as `key_concurrency` allows. If the queue [takes
+/// A key promotes as many tickets as `key_concurrency` allows. If it [takes
 /// turns][Queue#takesTurns], it promotes one at a time, and none while its rate limit is exhausted.
 /// The front of a queue therefore has only tickets that can start, and is read without scanning the
 /// keys. In a fair queue, a promoted ticket joins the back of the round.
@@ -83,7 +83,7 @@ public final class KeyPromoter {
     if (ticket.stage() == Stage.LENT) {
       return ticket;
     }
-    return key != null && queue.takesTurns() ? ticket.at(Stage.TURN) : ticket.holdingKey();
+    return key != null && queue.takesTurns(key) ? ticket.at(Stage.TURN) : ticket.holdingKey();
   }
 
   /// Promotes what the key allows, and returns those tickets.
@@ -92,7 +92,7 @@ public final class KeyPromoter {
       yieldToHigherPriority(key);
     }
     List<QueueTicket> promoted = settleLoans(key);
-    promoted.addAll(queue.takesTurns() ? promoteOne(key, true) : promoteAll(key));
+    promoted.addAll(queue.takesTurns(key) ? promoteOne(key, true) : promoteAll(key));
     return promoted;
   }
 
@@ -184,7 +184,7 @@ public final class KeyPromoter {
   /// Called after a promoted ticket was admitted or leased.
   public Succession started(QueueTicket ticket, Instant start) {
     String key = ticket.placement().key();
-    if (key == null || !queue.takesTurns()) {
+    if (key == null || !queue.takesTurns(key)) {
       return Succession.NONE;
     }
     KeyRates.charge(queue, ticket, start, context);
@@ -314,7 +314,7 @@ public final class KeyPromoter {
               holder -> holder.level() > KeyLoans.priorityLevel(waiting) && canReturnKey(holder))
           .ifPresent(this::demote);
     }
-    QueueTicket next = queue.takesTurns() ? nextInTurn(key) : null;
+    QueueTicket next = queue.takesTurns(key) ? nextInTurn(key) : null;
     if (next != null) {
       last(key, Stage.PROMOTED)
           .filter(promoted -> promoted.level() > KeyLoans.priorityLevel(next))
@@ -335,7 +335,8 @@ public final class KeyPromoter {
     }
   }
 
-  private void demote(QueueTicket ticket) {
+  /// Takes a ticket out of the round, until its key is promoted again.
+  void demote(QueueTicket ticket) {
     context.putTicket(place(canReturnKey(ticket) ? ticket.at(Stage.KEY) : ticket));
   }
 

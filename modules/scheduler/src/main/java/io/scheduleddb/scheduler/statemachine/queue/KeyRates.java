@@ -34,12 +34,16 @@ public final class KeyRates {
         queue.order().fair() && context.queues().state(queue.name()).limitedKeys() > 0
             ? context.turns().keyLimit(queue.name(), key)
             : null;
-    return limit != null && applies(limit, queue) && limit.heldUntil().isAfter(context.now());
+    return limit != null
+        && applies(limit, queue, context)
+        && limit.heldUntil().isAfter(context.now());
   }
 
-  /// Returns false if the queue has lost the setting for which a limit was stored.
-  private static boolean applies(KeyLimit limit, Queue queue) {
-    return queue.keyRate() != null || (queue.order().fair() && limit.rate() == KeyLimit.NO_RATE);
+  /// Returns false if the key no longer takes turns. A hold outlasts a change of the key's rate.
+  private static boolean applies(KeyLimit limit, Queue queue, ApplyContext context) {
+    return queue.rateOf(limit.key()) != null
+        || (queue.order().fair()
+            && (limit.rate() == KeyLimit.NO_RATE || context.has(LogFeature.INDEPENDENT_KEYS)));
   }
 
   /// Counts the start of a call or a lease.
@@ -109,7 +113,7 @@ public final class KeyRates {
         return;
       }
       KeyLimit limit = first.getFirst();
-      Instant checkAt = applies(limit, queue) ? limit.checkAt() : context.now();
+      Instant checkAt = applies(limit, queue, context) ? limit.checkAt() : context.now();
       if (done == PAGE || checkAt.isAfter(context.now())) {
         context.proceedAt(name, checkAt);
         return;

@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class QueuePromoter {
   /// The maximum number of executions that one command admits.
   public static final int MAX_ADMITTED = 256;
+
+  /// The most admitted calls of a fair queue without a concurrency limit. A key that is alone gets
+  /// [#MAX_ADMITTED] of them.
+  private static final int MAX_SHARED = 320;
+
+  /// A key may have this many admitted calls for each of [#MAX_SHARED] that is free.
+  private static final int CALLS_PER_FREE = 4;
 
   /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
@@ -123,9 +131,32 @@ public final class QueuePromoter {
   /// Admitted calls start in the order of their admission, so a backlog must stay in a queue that
   /// orders it.
   private boolean hasAdmittedEnough(Queue queue) {
-    int quota = context.quota(NamespaceName.of(queue.name())).concurrency();
-    int limit = quota > 0 ? quota : queue.concurrency() > 0 ? queue.concurrency() : MAX_ADMITTED;
+    int stated = statedConcurrency(queue);
+    int limit = stated > 0 ? stated : reservesRoom(queue) ? MAX_SHARED : MAX_ADMITTED;
     return queues.count(queue.name(), Stage.ADMITTED, limit) == limit;
+  }
+
+  private int statedConcurrency(Queue queue) {
+    int quota = context.quota(NamespaceName.of(queue.name())).concurrency();
+    return quota > 0 ? quota : queue.concurrency();
+  }
+
+  private boolean reservesRoom(Queue queue) {
+    return queue.order().fair()
+        && statedConcurrency(queue) == 0
+        && context.has(LogFeature.INDEPENDENT_KEYS);
+  }
+
+  /// Returns whether a key must leave the remaining room to other keys. A receiver that hangs would
+  /// otherwise collect all of it. The key has an admitted call, whose end promotes it again.
+  private boolean exceedsShare(@Nullable String key, Queue queue) {
+    if (key == null || !reservesRoom(queue)) {
+      return false;
+    }
+    int free = MAX_SHARED - queues.count(queue.name(), Stage.ADMITTED, MAX_SHARED);
+    int share = CALLS_PER_FREE * free;
+    return share <= MAX_ADMITTED
+        && queues.count(queue.name(), key, List.of(Stage.ADMITTED), share) == share;
   }
 
   private boolean isBehindWorkerJob(QueueTicket call, Queue queue) {
@@ -179,6 +210,10 @@ public final class QueuePromoter {
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
     KeyPromoter promoter = new KeyPromoter(queue.name(), context);
     if (endIfTooOld(job, entry, ticket, context) || !promoter.canStart(ticket)) {
+      return;
+    }
+    if (exceedsShare(ticket.placement().key(), queue)) {
+      promoter.demote(ticket);
       return;
     }
     context.executions().remove(entry);

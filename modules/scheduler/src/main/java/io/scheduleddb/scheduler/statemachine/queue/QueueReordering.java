@@ -34,12 +34,14 @@ final class QueueReordering {
     String name = before.name();
     context.queues().forget(name);
     Queue after = context.queues().settings(name);
+    SortedSet<String> overridden = changedOverrides(before, after);
     boolean hasNewKeyRate = !Objects.equals(before.keyRate(), after.keyRate());
 
     if ((hasNewKeyRate
             || !before.order().equals(after.order())
             || before.keyConcurrency() != after.keyConcurrency()
-            || before.keyBackoff() != after.keyBackoff())
+            || before.keyBackoff() != after.keyBackoff()
+            || overridden.stream().anyMatch(key -> gainsOrLosesLimit(key, before, after)))
         && context.has(LogFeature.QUEUE_REORDERING)) {
       context
           .queues()
@@ -52,9 +54,9 @@ final class QueueReordering {
       proceed(name, context);
     }
     KeyPromoter promoter = new KeyPromoter(name, context);
-    for (String overridden : changedOverrides(before, after)) {
-      promoter.demoteExcess(overridden);
-      promoter.promote(overridden);
+    for (String changed : overridden) {
+      promoter.demoteExcess(changed);
+      promoter.promote(changed);
     }
     String key = "";
     for (int i = 0; i < MAX_KEYS && key != null; i++) {
@@ -73,6 +75,12 @@ final class QueueReordering {
     keys.removeIf(
         key -> Objects.equals(before.keyOverrides().of(key), after.keyOverrides().of(key)));
     return keys;
+  }
+
+  /// Returns whether a key's tickets need other stages, and not only another number of shares.
+  private static boolean gainsOrLosesLimit(String key, Queue before, Queue after) {
+    return (before.concurrencyOf(key) == 0) != (after.concurrencyOf(key) == 0)
+        || before.takesTurns(key) != after.takesTurns(key);
   }
 
   /// Handles the next page, if a change is incomplete.

@@ -76,12 +76,12 @@ public final class QueueTransitions {
     return new Reply.QueueSet(after, before == null);
   }
 
-  /// Throttles a queue, or only a key if the keys of the queue take turns. If several receivers
+  /// Throttles a queue, or only a key that [takes turns][Queue#takesTurns]. If several receivers
   /// send `Retry-After`, the latest time wins.
   public static Reply hold(QueueCommand.HoldQueue hold, ApplyContext context) {
     Queue queue = context.queues().settings(hold.queue());
     if (hold.key() != null
-        && (queue.keyRate() != null
+        && (queue.rateOf(hold.key()) != null
             || (queue.order().fair() && context.has(LogFeature.RESUMABLE_RULES)))) {
       KeyRates.hold(queue, hold.key(), hold.until(), context);
       return new Reply.Done();

@@ -36,7 +36,7 @@ public final class ReportedRateLimits {
     }
     Duration delay = Objects.requireNonNull(fail.retryAfter());
     QueueCommand.HoldQueue hold =
-        ThrottledReceivers.hold(placement, !fail.holdsWholeQueue(), context.now(), delay);
+        ThrottledReceivers.hold(placement, fail.holdsWholeQueue(), context.now(), delay);
     QueueTransitions.hold(hold, context);
     boolean coversDelay = delay.isPositive() && hold.until().equals(context.now().plus(delay));
     if (!coversDelay || !lease.isOfWorker() || !Leases.keepPlaces(context)) {

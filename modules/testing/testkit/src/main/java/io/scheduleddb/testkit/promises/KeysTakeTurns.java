@@ -5,7 +5,6 @@ import io.scheduleddb.api.dependency.JobGraph.Step;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.testkit.model.LeaseModel;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,9 +27,9 @@ final class KeysTakeTurns extends OrderPromise {
           .filter(QueueTicket::isPromoted)
           .forEach(waiting -> checkRound(waiting, step, store.writeBudget().isHeld()));
     }
-    if (step.queue().takesTurns()) {
-      step.tickets().forEach(ticket -> checkKey(ticket, step, model.now, store));
-    }
+    step.tickets().stream()
+        .filter(ticket -> step.queue().takesTurns(ticket.placement().key()))
+        .forEach(ticket -> checkKey(ticket, step, model.now, store));
   }
 
   /// @param isHeld whether a storage hold chooses among the handlers of a key
@@ -53,7 +52,7 @@ final class KeysTakeTurns extends OrderPromise {
   private void checkKey(QueueTicket ticket, Step step, Instant now, JobStore.Reader store) {
     var limit = store.queues().standing(ticket.placement(), ticket.job(), ticket.due()).keyLimit();
     Queue.Rate rate = step.queue().rateOf(ticket.placement().key());
-    if (limit != null && (rate != null || limit.rate() == KeyLimit.NO_RATE)) {
+    if (limit != null && (rate != null || limit.heldUntil().isAfter(Instant.EPOCH))) {
       Instant opensAt = rate == null ? limit.heldUntil() : limit.opensAt(rate);
       check(
           !ticket.isPromoted() || !opensAt.isAfter(now.plusSeconds(1)),

@@ -34,11 +34,11 @@ final class KeysUseTheirShares extends OrderPromise {
   @Override
   void stepped(Step step, LeaseModel model, JobStore.Reader store) {
     Queue queue = step.queue();
-    if (queue.keyConcurrency() == 0) {
-      return;
-    }
     List<QueueTicket> keyed =
-        step.tickets().stream().filter(it -> it.placement().jobKey() != null).toList();
+        step.tickets().stream()
+            .filter(it -> it.placement().jobKey() != null)
+            .filter(it -> queue.concurrencyOf(it.placement().key()) > 0)
+            .toList();
     Set<Long> current =
         keyed.stream()
             .filter(it -> it.stage().hasKey())
@@ -84,7 +84,7 @@ final class KeysUseTheirShares extends OrderPromise {
     QueueTicket any = tickets.getFirst();
     boolean waitsForMore =
         (queue.ordersKeys() && tickets.stream().anyMatch(it -> it.stage() == Stage.AHEAD))
-            || (queue.takesTurns() && tickets.stream().anyMatch(QueueTicket::isPromoted))
+            || (queue.takesTurns(key) && tickets.stream().anyMatch(QueueTicket::isPromoted))
             || store.queues().standing(any.placement(), any.job(), any.due()).keyLimit() != null;
     check(
         shares.size() >= limit

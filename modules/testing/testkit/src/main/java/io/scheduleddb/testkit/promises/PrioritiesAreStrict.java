@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.testkit.model.LeaseModel;
+import java.time.Instant;
 
 /// With `strict_priority`, no execution starts while one with a higher priority waits for nothing
 /// but its turn.
@@ -39,7 +40,7 @@ final class PrioritiesAreStrict extends OrderPromise {
   private static boolean isKeyHeld(QueueTicket waiting, JobStore.Reader store) {
     var limit =
         store.queues().standing(waiting.placement(), waiting.job(), waiting.due()).keyLimit();
-    return limit != null && limit.rate() == KeyLimit.NO_RATE;
+    return limit != null && limit.heldUntil().isAfter(Instant.EPOCH);
   }
 
   /// Returns whether a ticket keeps the order of its key by waiting for an earlier execution that

@@ -54,7 +54,7 @@ final class ReportedRateLimitsHold extends OrderPromise {
       holds.add(
           new Hold(
               placement.name(),
-              !model.queue(placement.name()).takesTurns() || fail.holdsWholeQueue()
+              !model.queue(placement.name()).takesTurns(placement.key()) || fail.holdsWholeQueue()
                   ? null
                   : placement.key(),
               model.now,

@@ -65,7 +65,7 @@ final class MemoryQueueReader implements QueueStore.Reader {
           tables.tickets.get(new ExecutionKey(job, due)),
           most > 0 && admitted > most,
           tables.holds.get(placement.name()),
-          !queue.takesTurns() || placement.key() == null
+          !queue.takesTurns(placement.key()) || placement.key() == null
               ? null
               : new MemoryTurns(tables, null).keyLimit(placement.name(), placement.key()));
     });
