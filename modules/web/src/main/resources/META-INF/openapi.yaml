@@ -3984,9 +3984,8 @@ components:
       description: |
         If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
         s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
-        next scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets the short
-        policy: five attempts within 15 seconds. With `give_up_after`, any job keeps trying for that long. Without it, if
-        you choose the attempts or the backoffs, the other fields come from the short policy
+        next scheduled time. A job whose retries hold its `concurrency_key` keeps trying for a day, with shorter
+        backoffs. The fields that you omit keep their defaults
       type: object
       additionalProperties: false
       properties:
@@ -4165,7 +4164,7 @@ components:
       properties:
         job: {type: object, description: 'The job, without its status, timestamps and revision. For a replacement, it shows the current retry or sleep'}
         next: {type: array, items: {type: string, format: date-time}}
-        retry_summary: {type: string, description: 'The attempts that the next execution would get if each failed at once, such as `5 attempts over 15 seconds`'}
+        retry_summary: {type: string, description: 'The attempts that the next execution would get if each failed at once, such as `5 attempts over 40 seconds`'}
     JobReceipt:
       type: object
       additionalProperties: true

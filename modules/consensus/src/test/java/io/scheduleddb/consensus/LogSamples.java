@@ -323,6 +323,17 @@ public final class LogSamples {
         new JobCommand.CancelJob(ID, null, List.of(), List.of(TIME, TIME.plusSeconds(60))));
     all.put("cancel-job-least", new JobCommand.CancelJob(ID, null, List.of()));
     all.put("restart-job", new JobCommand.RestartJob(ID, 7, TIME, 5, "switched on"));
+    all.put(
+        "upgrade-jobs",
+        new JobCommand.UpgradeJobs(
+            List.of(
+                new JobCommand.UpgradeJobs.Upgrade(
+                    7, 100, Duration.ofMinutes(58), Duration.ofDays(1))),
+            9));
+    all.put(
+        "put-queue-hold",
+        new QueueCommand.PutQueue(
+            Queue.unlimited("mail").copy(it -> it.keyBackoff = Queue.KeyBackoff.HOLD), false));
     all.put("delete-job", new JobCommand.DeleteJob(ID));
     all.put("pause-job", new PauseCommand.PauseJob(ID, "", List.of(TIME)));
     all.put("pause-job-least", new PauseCommand.PauseJob(ID, null, List.of()));
@@ -554,7 +565,7 @@ public final class LogSamples {
                 new Queue.Order(true, true),
                 new Queue.Rate(2, Duration.ofMinutes(1), 3),
                 Duration.ofHours(1),
-                Queue.KeyBackoff.HOLD,
+                Queue.KeyBackoff.BY_LIMIT,
                 KeyOverrides.NONE),
             false));
     Queue tenants =
@@ -840,7 +851,7 @@ public final class LogSamples {
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofMillis(1));
     JobSpec spec =
         new JobSpec(
-            ID, schedule, Bounds.NONE, policies, least, RetryPolicy.SHORT, new TreeMap<>(), null);
+            ID, schedule, Bounds.NONE, policies, least, RetryPolicy.FORMER_SHORT, new TreeMap<>(), null);
     return new JobCommand.CreateJob(spec, TIME, null, null);
   }
 

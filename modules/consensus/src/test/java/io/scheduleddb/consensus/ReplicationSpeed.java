@@ -115,7 +115,7 @@ final class ReplicationSpeed {
             Bounds.NONE,
             policies,
             target,
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             new TreeMap<>(),
             null);
     return new JobCommand.CreateJob(spec, due, null, null);

@@ -31,7 +31,7 @@ public final class ScheduleSamples {
             Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
         new Target.Http(
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
-        RetryPolicy.SHORT,
+        RetryPolicy.FORMER_SHORT,
         new TreeMap<>(),
         null);
   }

@@ -44,6 +44,7 @@ import io.scheduleddb.scheduler.leader.DependentUnblocker;
 import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.EntrySharing;
 import io.scheduleddb.scheduler.leader.Housekeeper;
+import io.scheduleddb.scheduler.leader.JobUpgrader;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
 import io.scheduleddb.scheduler.leader.LeaseTimer;
@@ -335,6 +336,7 @@ public final class Scheduler {
             new NotificationSender(context, capacity, workerPolls),
             processor,
             new CalendarRescheduler(context),
+            new JobUpgrader(context),
             new HealthWatch(context, workerPolls),
             new QueuePurger(reader, commandSender),
             new EarlyPurger(options, reader, replicator, capacity),

@@ -136,7 +136,7 @@ class FixedDelayTest {
   @Test
   void theDefaultRetriesAreShort() {
     put();
-    assertEquals(RetryPolicy.SHORT, simulation.job("poll").spec().retry());
+    assertEquals(RetryPolicy.FORMER_SHORT, simulation.job("poll").spec().retry());
   }
 
   @Test

@@ -1,12 +1,10 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.Precondition;
@@ -146,15 +144,15 @@ class KeyBackoffTest {
   }
 
   @Test
-  void jobsThatAreStoredAfterwardGetTheDefaultRetries() {
+  void onlyJobsThatHoldTheirKeyAreLimitedToADayOfRetries() {
     jobs.create("before", ParentFixture.job(KEY));
     set(Queue.KeyBackoff.RELEASE);
     jobs.create("after", ParentFixture.job(KEY));
     jobs.create("holding", ParentFixture.job(KEY).set(JobSchema.HOLD_KEY, true));
 
-    assertEquals(RetryPolicy.SHORT, simulation.job("before").spec().retry());
+    assertEquals(Duration.ofDays(1), simulation.job("before").spec().retry().giveUpAfter());
     assertTrue(simulation.job("after").spec().retry().isDefault());
-    assertEquals(RetryPolicy.SHORT, simulation.job("holding").spec().retry());
+    assertEquals(Duration.ofDays(1), simulation.job("holding").spec().retry().giveUpAfter());
   }
 
   @Test
@@ -162,7 +160,6 @@ class KeyBackoffTest {
     set(Queue.KeyBackoff.RELEASE);
     jobs.create("parent", ParentFixture.job(KEY));
     GrantedLease parent = jobs.take();
-    assertFalse(parent.isHoldKeyUnset());
     JobId child = jobs.createChild(parent, "parts", "a", ParentFixture.job(null));
 
     assertTrue(simulation.job(child.value()).spec().retry().isDefault());

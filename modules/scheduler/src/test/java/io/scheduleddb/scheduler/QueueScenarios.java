@@ -61,7 +61,7 @@ class QueueScenarios {
             new Queue.Order(fair, strict),
             hasKeyRate ? new Queue.Rate(1, Duration.ofSeconds(3), 2) : null,
             Duration.ofMinutes(1),
-            Queue.KeyBackoff.HOLD,
+            Queue.KeyBackoff.BY_LIMIT,
             KeyOverrides.NONE);
     simulation.apply(new QueueCommand.PutQueue(queue, false));
     workers.advance(1);

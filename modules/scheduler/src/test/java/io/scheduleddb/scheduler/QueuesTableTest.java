@@ -81,7 +81,7 @@ class QueuesTableTest {
         order,
         perKey ? rate : null,
         null,
-        Queue.KeyBackoff.HOLD,
+        Queue.KeyBackoff.BY_LIMIT,
         KeyOverrides.NONE);
   }
 

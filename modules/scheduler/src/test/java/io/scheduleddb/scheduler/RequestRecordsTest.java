@@ -333,7 +333,7 @@ class RequestRecordsTest {
             Queue.Order.OLDEST,
             null,
             Duration.ofMinutes(1),
-            Queue.KeyBackoff.HOLD,
+            Queue.KeyBackoff.BY_LIMIT,
             KeyOverrides.NONE);
     assertEquals(StorageDemand.NONE, machine.demand(new QueueCommand.PutQueue(brief, true)));
     assertEquals(StorageDemand.DATA, machine.demand(put.apply(60)));

@@ -84,7 +84,7 @@ class RetryTest {
     create(JobSamples.draft("r", HOUR, in(0), new QueuePlacement(null, 5, "k")));
     simulation.advance(HOUR.plus(MINUTE));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("r"));
-    assertEquals(RetryPolicy.SHORT, simulation.job("r").spec().retry());
+    assertEquals(RetryPolicy.FORMER_SHORT, simulation.job("r").spec().retry());
   }
 
   @Test

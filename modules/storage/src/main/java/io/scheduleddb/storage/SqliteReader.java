@@ -44,6 +44,7 @@ import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobTable;
+import io.scheduleddb.storage.table.JobUpgradeTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
 import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
@@ -215,6 +216,11 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   @Override
   public List<JobStore.DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes) {
     return store.ask(session -> new SlotTable(session).due(slot, after, limit, maxBytes));
+  }
+
+  @Override
+  public long upgradedThrough() {
+    return store.ask(session -> new JobUpgradeTable(session).load());
   }
 
   @Override

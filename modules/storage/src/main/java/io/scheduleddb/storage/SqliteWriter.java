@@ -52,6 +52,7 @@ import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.IncidentTable;
 import io.scheduleddb.storage.table.JobCache;
 import io.scheduleddb.storage.table.JobTable;
+import io.scheduleddb.storage.table.JobUpgradeTable;
 import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
@@ -260,6 +261,16 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void applied(LogPosition position) {
     meta.applied(position);
+  }
+
+  @Override
+  public long upgradedThrough() {
+    return new JobUpgradeTable(session).load();
+  }
+
+  @Override
+  public void setUpgradedThrough(long job) {
+    new JobUpgradeTable(session).store(job);
   }
 
   @Override

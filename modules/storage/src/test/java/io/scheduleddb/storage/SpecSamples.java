@@ -96,7 +96,7 @@ public final class SpecSamples {
         new Bounds(at(1), at(2), n),
         policies,
         StoreSamples.TARGET,
-        RetryPolicy.SHORT,
+        RetryPolicy.FORMER_SHORT,
         new JobMetadata(null, null, new TreeMap<>()),
         n % 3 == 0 ? null : Duration.ofMillis(1 + n),
         JobExclusions.NOTHING,
@@ -123,7 +123,7 @@ public final class SpecSamples {
             StoreSamples.target("x".repeat(1 << 20)));
     List<JobSpec> specs = new ArrayList<>();
     for (Target target : targets) {
-      specs.add(with("target-" + specs.size(), target, RetryPolicy.SHORT));
+      specs.add(with("target-" + specs.size(), target, RetryPolicy.FORMER_SHORT));
     }
     return specs;
   }
@@ -136,7 +136,7 @@ public final class SpecSamples {
                 100, Duration.ofMillis(7), 1.75, Duration.ofDays(2), true, Duration.ofHours(1)),
             new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null),
             RetryPolicy.DEFAULT,
-            RetryPolicy.SHORT.with(new RetryOn(List.of())),
+            RetryPolicy.FORMER_SHORT.with(new RetryOn(List.of())),
             RetryPolicy.DEFAULT.with(new RetryOn(List.of("default", "404"))));
     List<JobSpec> specs = new ArrayList<>();
     for (RetryPolicy retry : policies) {
@@ -167,7 +167,7 @@ public final class SpecSamples {
             Bounds.NONE,
             StoreSamples.POLICIES,
             StoreSamples.target(ODD),
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             new TreeMap<>(labels),
             ODD));
   }

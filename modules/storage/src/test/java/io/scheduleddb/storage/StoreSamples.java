@@ -76,7 +76,7 @@ public final class StoreSamples {
         Bounds.NONE,
         POLICIES,
         TARGET,
-        RetryPolicy.SHORT,
+        RetryPolicy.FORMER_SHORT,
         new TreeMap<>(labels),
         null);
   }

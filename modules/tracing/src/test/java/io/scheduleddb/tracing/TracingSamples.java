@@ -67,7 +67,7 @@ final class TracingSamples {
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
             new Target.Http(
                 url, "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofSeconds(1)),
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             Collections.emptySortedMap(),
             null);
     return new Job(4, spec, JobStatus.PENDING, DUE, 1, DUE, DUE, 1, null, trace, null, Streak.NONE);

@@ -45,9 +45,8 @@ const LIMITS = [
     type: 'choice',
     label: 'Key during a backoff',
     choices: ['hold', 'release'],
-    default: 'hold',
-    description: 'With `hold`, a job that waits to retry blocks its key, and so gives up after 15 seconds by default. '
-      + 'In a fair queue, `release` lets the key\'s other jobs run, and gives new jobs the default retries',
+    description: 'Whether a job that waits to retry keeps its share of its key. By default, a key with a limit of one '
+      + 'is held, and any other is released',
   },
   { name: 'strict_priority', type: 'boolean', description: 'A higher priority overtakes a backlog of any age' },
   rateWithBurst('rate', 'Rate limit'),

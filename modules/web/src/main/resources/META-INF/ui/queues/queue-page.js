@@ -107,8 +107,9 @@ const Settings = ({ queue }) => html`
     ['Rate', queue.rate ? describeRate(queue.rate, 'start') : 'No limit'],
     ['Jobs per concurrency key', queue.key_concurrency ? count(queue.key_concurrency) : 'No limit'],
     ['Rate per concurrency key', queue.key_rate && describeRate(queue.key_rate, 'start')],
-    ['Key during a backoff', queue.key_backoff === 'release' ? 'Released: the key\'s other jobs run'
-      : queue.key_concurrency > 0 && 'Held: the job keeps its share'],
+    ['Key during a backoff', queue.key_concurrency > 0
+      && ((queue.key_backoff ?? (queue.key_concurrency === 1 ? 'hold' : 'release')) === 'hold'
+        ? 'Held: the job keeps its share' : 'Released: the key\'s other jobs run')],
     ['Order', queue.order === 'fair' ? 'Fair: concurrency keys take turns' : 'Oldest first'],
     ['Priority', queue.strict_priority && 'Strict: a higher priority always starts first'],
     ['Successful jobs are kept for', queue.keep_completed && duration(queue.keep_completed)],

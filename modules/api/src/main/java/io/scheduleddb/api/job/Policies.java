@@ -59,7 +59,7 @@ public record Policies(
         holdKey);
   }
 
-  /// Returns whether an execution keeps its concurrency key while it is suspended.
+  /// Returns whether the job has `hold_key: true`. Without the field, [Queue#isExclusive] decides.
   public boolean holdsKey() {
     return Boolean.TRUE.equals(holdKey);
   }

@@ -46,7 +46,6 @@ public record Queue(
         keyConcurrency >= (order.fair() ? 0 : 1) && keyConcurrency <= MAX_CONCURRENCY,
         "key concurrency",
         keyConcurrency);
-    Invariant.check(keyBackoff == KeyBackoff.HOLD || order.fair(), "key backoff", keyBackoff);
   }
 
   /// Creates a queue with no signing secret and no notification rules.
@@ -70,12 +69,14 @@ public record Queue(
         Order.OLDEST,
         null,
         null,
-        KeyBackoff.HOLD,
+        KeyBackoff.BY_LIMIT,
         KeyOverrides.NONE);
   }
 
   /// What an execution does with its share of a limited concurrency key while it is in a backoff.
   public enum KeyBackoff {
+    /// It keeps a key with a limit of one, and frees its share of any other.
+    BY_LIMIT,
     /// It keeps the share, so that later executions can't overtake it.
     HOLD,
     /// It frees the share. Keys then promise no order.
@@ -129,21 +130,30 @@ public record Queue(
     return own == null || own.rate() == null ? keyRate : own.rate();
   }
 
-  /// Returns whether an execution in a backoff frees its key, unless its job has `hold_key`.
-  public boolean releasesKeys() {
-    return keyBackoff == KeyBackoff.RELEASE;
+  /// Returns whether an execution in a backoff frees a key, unless its job has `hold_key: true`.
+  public boolean releasesKey(@Nullable String key) {
+    return switch (keyBackoff) {
+      case BY_LIMIT -> concurrencyOf(key) > 1;
+      case HOLD -> false;
+      case RELEASE -> true;
+    };
   }
 
-  /// Returns whether the executions with one key run in order, so that a failing one blocks others.
-  public boolean ordersKeys() {
-    return keyConcurrency > 0 && !releasesKeys();
+  /// Returns whether the executions with a key run in order, so that a failing one blocks others.
+  public boolean ordersKey(@Nullable String key) {
+    return concurrencyOf(key) > 0 && !releasesKey(key);
+  }
+
+  /// Returns whether a key is held until the outcome, unless a job has `hold_key: false`.
+  public boolean isExclusive(@Nullable String key) {
+    return concurrencyOf(key) == 1 && !releasesKey(key);
   }
 
   /// Returns whether an execution with a key keeps its share between attempts.
   ///
-  /// @param holdsKey whether its job has `hold_key`
-  public boolean keepsKeyInBackoff(boolean holdsKey) {
-    return holdsKey ? keyConcurrency > 0 : ordersKeys();
+  /// @param holdsKey whether its job has `hold_key: true`
+  public boolean keepsKeyInBackoff(String key, boolean holdsKey) {
+    return holdsKey ? concurrencyOf(key) > 0 : ordersKey(key);
   }
 
   /// Returns whether the queue can make an execution wait.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///   of [ErrorType]s, or [#USUAL]
 public record RetryOn(List<String> causes) {
   /// The keyword for the default causes: calls without a complete response, 408, 425, 429, 5xx, and
-  /// leases that fail or expire.
+  /// leases that fail or expire. See also [#includesBriefly].
   public static final String USUAL = "default";
 
   /// The error types that can be listed: those that have no status code and may be transient.
@@ -75,6 +75,15 @@ public record RetryOn(List<String> causes) {
   public boolean includesWithToken(ErrorType error, int status) {
     return includes(error, status)
         || (error == ErrorType.HTTP_ERROR && status == 401 && causes.contains(USUAL));
+  }
+
+  /// Returns whether the given failure is retried only for a limited time. The default causes
+  /// include a 404 in that way, because it can mean either a deployment or a wrong URL.
+  public boolean includesBriefly(ErrorType error, int status) {
+    return error == ErrorType.HTTP_ERROR
+        && status == 404
+        && causes.contains(USUAL)
+        && !includes(error, status);
   }
 
   private static boolean matches(String cause, ErrorType error, int status) {

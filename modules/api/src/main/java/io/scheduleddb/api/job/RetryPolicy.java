@@ -4,21 +4,20 @@ import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Defines how failed attempts are retried. The backoff after attempt n is `initialBackoff *
 /// multiplier^(n-1)`, capped at `maxBackoff`.
 ///
 /// @param maxAttempts the total number of attempts, 1 to 100
-/// @param jitter whether the delay is chosen at random between zero and the backoff ("full
-///   jitter"), so that calls that failed together aren't retried together
+/// @param jitter whether each backoff is randomly shortened by up to half, so that calls that
+///   failed together aren't retried together
 /// @param maxAge the maximum time from the scheduled time to the start of a retry; null for no
 ///   limit
 /// @param giveUpAfter the maximum time from the first failure until a retry is due; null for no
 ///   limit
 /// @param on the failures to retry
-/// @param untilNext requests [#stopsAtNextExecution] for a policy that isn't the default
+/// @param stopsAtNextExecution whether a recurring job stops retrying when its next execution is due
 /// @param afterShutdown whether a worker's shutdown repeats even the only attempt
 public record RetryPolicy(
     int maxAttempts,
@@ -29,27 +28,39 @@ public record RetryPolicy(
     @Nullable Duration maxAge,
     @Nullable Duration giveUpAfter,
     RetryOn on,
-    boolean untilNext,
+    boolean stopsAtNextExecution,
     boolean afterShutdown) {
 
   public static final int MOST_ATTEMPTS = 100;
   public static final Duration LONGEST_BACKOFF = Duration.ofDays(30);
 
-  /// Most of 99 delays are at the limit, and jitter halves them on average.
-  public static final int LONGEST_BACKOFFS_PER_AGE = 25;
+  /// The attempts that a recurring job gets even if its next execution leaves little time.
+  public static final int QUICK_ATTEMPTS = 5;
 
-  /// The defaults for a client that sets only some retry fields: five attempts, a backoff that
-  /// doubles from 1 s up to 5 min, and full jitter. A receiver outage of 20 s exhausts these
-  /// attempts.
-  public static final RetryPolicy SHORT =
+  private static final Duration LONGEST_QUICK_BACKOFF = Duration.ofMinutes(5);
+
+  /// The default policy: 14 attempts over up to three days, with a backoff of 1 s, 3 s, 9 s and so
+  /// on, up to one day. The encoding of a job depends on it; see [#isDefault].
+  public static final RetryPolicy DEFAULT =
+      new RetryPolicy(
+          14,
+          Duration.ofSeconds(1),
+          3.0,
+          Duration.ofDays(1),
+          true,
+          null,
+          null,
+          RetryOn.DEFAULT,
+          true,
+          false);
+
+  /// The policy of a stored job that has none. Before 2.0, it was also the default for jobs with a
+  /// concurrency key or a fixed delay.
+  public static final RetryPolicy FORMER_SHORT =
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
-  /// The policy for jobs that set no retry fields: 14 attempts over up to three days, with a
-  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#stopsAtNextExecution].
-  public static final RetryPolicy DEFAULT =
-      new RetryPolicy(14, Duration.ofSeconds(1), 3.0, Duration.ofDays(1), true, null);
-
-  /// Creates a policy that retries the default failures.
+  /// Creates a policy that retries the default failures, and stops at the next execution only if
+  /// it has the default timing.
   public RetryPolicy(
       int maxAttempts,
       Duration initialBackoff,
@@ -66,7 +77,8 @@ public record RetryPolicy(
         maxAge,
         null,
         RetryOn.DEFAULT,
-        false,
+        maxAge == null
+            && DEFAULT.hasTiming(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter),
         false);
   }
 
@@ -88,12 +100,12 @@ public record RetryPolicy(
         maxAge,
         giveUpAfter,
         on,
-        untilNext,
+        stopsAtNextExecution,
         afterShutdown);
   }
 
-  /// Returns a copy for which [#stopsAtNextExecution] holds.
-  public RetryPolicy untilNextExecution() {
+  /// Returns a copy with another value of [#stopsAtNextExecution].
+  public RetryPolicy stoppingAtNextExecution(boolean stops) {
     return new RetryPolicy(
         maxAttempts,
         initialBackoff,
@@ -103,31 +115,24 @@ public record RetryPolicy(
         maxAge,
         giveUpAfter,
         on,
-        !isDefault(),
+        stops,
         afterShutdown);
   }
 
-  /// Returns whether a recurring job stops retrying when its next execution is due. Jitter then
-  /// shortens each backoff by at most half, so that the attempts last until that time.
-  public boolean stopsAtNextExecution() {
-    return untilNext || isDefault();
-  }
-
-  /// Returns the policy for when there is little time: this one, limited to the attempts and the
-  /// multiplier of [#SHORT].
+  /// Returns this policy, limited to its [#QUICK_ATTEMPTS].
   public RetryPolicy shortened() {
-    Duration longest = Collections.max(List.of(initialBackoff, SHORT.maxBackoff));
+    Duration longest = Collections.max(List.of(initialBackoff, LONGEST_QUICK_BACKOFF));
     return new RetryPolicy(
-        Math.min(maxAttempts, SHORT.maxAttempts),
+        Math.min(maxAttempts, QUICK_ATTEMPTS),
         initialBackoff,
-        Math.min(multiplier, SHORT.multiplier),
+        multiplier,
         Collections.min(List.of(maxBackoff, longest)),
         jitter,
         maxAge,
         giveUpAfter,
-        RetryOn.DEFAULT,
-        false,
-        false);
+        on,
+        stopsAtNextExecution,
+        afterShutdown);
   }
 
   /// Returns the backoff after an attempt, before jitter.
@@ -145,40 +150,11 @@ public record RetryPolicy(
     return total;
   }
 
-  /// Returns the shortest delay that jitter can leave of a backoff. [#stopsAtNextExecution] keeps
-  /// half, so that a few short delays can't use up the attempts while the receiver is still down.
+  /// Returns the shortest delay that jitter can leave of a backoff. It keeps half, so that a few
+  /// short delays can't use up the attempts while the receiver is still down.
   public Duration shortestBackoff(int attempt) {
     long millis = backoff(attempt).toMillis();
-    return Duration.ofMillis(!jitter ? millis : stopsAtNextExecution() ? millis / 2 : 0);
-  }
-
-  /// Returns the timing for a time limit alone: the default backoffs, with enough attempts to last
-  /// that long under any jitter. It has no more than that, because a redelivery ignores `max_age`.
-  ///
-  /// @param maxBackoff is raised if the attempts would otherwise run out
-  public static RetryPolicy lasting(Duration age, Duration maxBackoff, boolean untilNext) {
-    Duration needed = Duration.ofMinutes(age.dividedBy(LONGEST_BACKOFFS_PER_AGE).toMinutes() + 1);
-    Duration longest =
-        Collections.min(List.of(Collections.max(List.of(needed, maxBackoff)), LONGEST_BACKOFF));
-    IntFunction<RetryPolicy> withAttempts =
-        attempts ->
-            new RetryPolicy(
-                attempts,
-                DEFAULT.initialBackoff,
-                DEFAULT.multiplier,
-                longest,
-                true,
-                age,
-                null,
-                RetryOn.DEFAULT,
-                untilNext,
-                false);
-    RetryPolicy unlimited = withAttempts.apply(MOST_ATTEMPTS);
-    int attempts = 1;
-    for (Duration left = age; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
-      left = left.minus(unlimited.shortestBackoff(attempts));
-    }
-    return withAttempts.apply(Math.max(attempts, DEFAULT.maxAttempts));
+    return Duration.ofMillis(jitter ? millis / 2 : millis);
   }
 
   /// Returns the time for which the attempts should last, or null if only their number is limited.
@@ -186,48 +162,30 @@ public record RetryPolicy(
     return giveUpAfter != null ? giveUpAfter : maxAge;
   }
 
-  /// Returns whether this is a result of [#lasting], for the default or the short policy. With
-  /// `giveUpAfter`, such a policy has [#MOST_ATTEMPTS].
-  public boolean isLasting() {
-    Duration limit = timeLimit();
-    return limit != null
-        && (isLike(lasting(limit, DEFAULT.maxBackoff, untilNext))
-            || isLike(lasting(limit, SHORT.maxBackoff, untilNext)));
+  /// Returns whether the backoffs start and grow like those of [#DEFAULT]. The user then hasn't
+  /// asked for a minimum delay, so they can be shortened to fit a deadline.
+  public boolean hasDefaultBackoffs() {
+    return multiplier == DEFAULT.multiplier && initialBackoff.equals(DEFAULT.initialBackoff);
   }
 
-  private boolean isLike(RetryPolicy lasting) {
-    return hasBackoffsOf(lasting)
-        && maxAttempts == (giveUpAfter == null ? lasting.maxAttempts : MOST_ATTEMPTS);
+  /// Returns whether the attempts and backoffs are those of `other`, and there is no time limit.
+  public boolean isTimedAs(RetryPolicy other) {
+    return timeLimit() == null
+        && other.hasTiming(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter);
   }
 
-  /// Returns whether `other` has the same backoffs.
-  public boolean hasBackoffsOf(RetryPolicy other) {
-    return multiplier == other.multiplier
-        && jitter == other.jitter
-        && initialBackoff.equals(other.initialBackoff)
-        && maxBackoff.equals(other.maxBackoff);
+  private boolean hasTiming(
+      int attempts, Duration initial, double factor, Duration max, boolean hasJitter) {
+    return maxAttempts == attempts
+        && initialBackoff.equals(initial)
+        && multiplier == factor
+        && maxBackoff.equals(max)
+        && jitter == hasJitter;
   }
 
-  /// Returns whether `other` has the same attempts and backoffs.
-  public boolean hasTimingOf(RetryPolicy other) {
-    return maxAttempts == other.maxAttempts && hasBackoffsOf(other);
-  }
-
-  private boolean hasTimingBelowLimitOf(RetryPolicy other) {
-    return maxAttempts == other.maxAttempts
-        && multiplier == other.multiplier
-        && jitter == other.jitter
-        && initialBackoff.equals(other.initialBackoff);
-  }
-
-  /// Returns whether the user has chosen at most the time limits and `maxBackoff`.
-  public boolean isBasedOnDefault() {
-    return (stopsAtNextExecution() && hasTimingBelowLimitOf(DEFAULT))
-        || (multiplier == DEFAULT.multiplier && isLasting());
-  }
-
-  /// Returns whether the number and timing of attempts are those of [#DEFAULT].
+  /// Returns whether the timing is that of [#DEFAULT]. If a stored job omits
+  /// [#stopsAtNextExecution], this is its value.
   public boolean isDefault() {
-    return timeLimit() == null && hasTimingOf(DEFAULT);
+    return isTimedAs(DEFAULT);
   }
 }

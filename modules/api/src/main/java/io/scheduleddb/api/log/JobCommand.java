@@ -9,10 +9,12 @@ import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobSpecCodec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -216,6 +218,21 @@ public sealed interface JobCommand extends Command {
     }
   }
 
+  /// Applies the defaults of 2.0 to a page of the jobs that earlier releases have stored.
+  ///
+  /// @param through the job number up to which the upgrade is complete, or [#ALL]
+  record UpgradeJobs(List<Upgrade> jobs, long through) implements JobCommand {
+    public static final long ALL = Long.MAX_VALUE;
+
+    public UpgradeJobs {
+      jobs = List.copyOf(jobs);
+    }
+
+    /// A job, and the defaults that replace its policy if that is [RetryPolicy#FORMER_SHORT].
+    public record Upgrade(
+        long job, int maxAttempts, Duration maxBackoff, @Nullable Duration giveUpAfter) {}
+  }
+
   /// The wire format and the properties of each command.
   final class Types {
     static final List<CommandType.Builder<?>> ALL =
@@ -338,6 +355,16 @@ public sealed interface JobCommand extends Command {
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
+            CommandType.define(196, UpgradeJobs.class)
+                .write((out, it) -> {
+                  out.messages(1, it.jobs(), Types::writeUpgrade);
+                  out.number(2, it.through());
+                })
+                .read(in -> new UpgradeJobs(in.messages(1, Types::readUpgrade), in.number(2)))
+                .since(LogFormat.VERSION_2_0)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
             CommandType.define(3, DeleteJob.class)
                 .write((out, it) -> out.text(1, it.id().value()))
                 .read(in -> new DeleteJob(new JobId(in.text(1))))
@@ -349,12 +376,28 @@ public sealed interface JobCommand extends Command {
     private Types() {}
 
     private static int format(JobSpec spec) {
-      int oldest = spec.edit() == null ? LogFormat.OLDEST_WRITTEN : LogFormat.VERSION_2_0;
+      // Release 1.5 stops the default timing at the next execution, whatever the job says.
+      boolean needs20 =
+          spec.edit() != null || (spec.retry().isDefault() && !spec.retry().stopsAtNextExecution());
+      int oldest = needs20 ? LogFormat.VERSION_2_0 : LogFormat.OLDEST_WRITTEN;
       return Math.max(oldest, JobSchema.since(spec));
     }
 
     private static int format(List<CreateJob> jobs) {
       return jobs.stream().mapToInt(LogFormat::of).reduce(LogFormat.OLDEST_WRITTEN, Math::max);
+    }
+
+    private static void writeUpgrade(ProtoWriter out, UpgradeJobs.Upgrade upgrade) {
+      out.number(1, upgrade.job());
+      out.number(2, upgrade.maxAttempts());
+      out.span(3, upgrade.maxBackoff());
+      out.maybeSpan(4, upgrade.giveUpAfter());
+    }
+
+    private static UpgradeJobs.Upgrade readUpgrade(ProtoReader reader) {
+      ProtoFields in = reader.fields();
+      return new UpgradeJobs.Upgrade(
+          in.number(1), in.small(2), in.span(3), in.maybe(4, ProtoReader::span));
     }
 
     static void writeCreate(ProtoWriter out, CreateJob create) {

@@ -214,6 +214,9 @@ public enum LogFeature {
   ONE_PENDING_EXECUTION(VERSION_2_0),
   /// A heartbeat with a stack trace reports a crash, and an expired lease names its likely cause.
   CRASH_REPORTS(VERSION_2_0),
+  /// A key with a limit of one is held until the outcome, and any other limit counts only running
+  /// work. The jobs of earlier releases get the default retry policy.
+  EXCLUSIVE_KEYS(VERSION_2_0),
   /// A job that the server has paused stays unhealthy until it is resumed, even after a success.
   PAUSE_OUTLASTS_SUCCESS(VERSION_2_0);
 

@@ -112,14 +112,20 @@ public sealed interface QueueCommand extends Command {
     private Types() {}
 
     /// Returns the oldest format for a queue. Release 1.5 can't read an override of a limit that
-    /// the other keys lack.
+    /// the other keys lack, or any `key_backoff` but `release` in a fair queue.
     private static int format(Queue queue) {
       boolean limitsSingleKeys =
           queue.keyOverrides().byKey().values().stream()
               .anyMatch(own ->
                   (own.concurrency() > 0 && queue.keyConcurrency() == 0)
                       || (own.rate() != null && queue.keyRate() == null));
-      return limitsSingleKeys ? LogFormat.VERSION_2_0 : LogFormat.OLDEST_WRITTEN;
+      boolean hasNewBackoff =
+          switch (queue.keyBackoff()) {
+            case BY_LIMIT -> false;
+            case HOLD -> true;
+            case RELEASE -> !queue.order().fair();
+          };
+      return limitsSingleKeys || hasNewBackoff ? LogFormat.VERSION_2_0 : LogFormat.OLDEST_WRITTEN;
     }
 
     static void writePut(ProtoWriter out, PutQueue put) {
@@ -148,10 +154,11 @@ public sealed interface QueueCommand extends Command {
       out.maybeSpan(19, queue.keepCompleted());
       out.maybeMessage(
           20, put.expected(), (inner, expected) -> writePut(inner, new PutQueue(expected, false)));
-      out.flag(21, queue.releasesKeys());
+      out.flag(21, queue.keyBackoff() == Queue.KeyBackoff.RELEASE);
       if (!queue.keyOverrides().isEmpty()) {
         out.message(22, queue.keyOverrides(), KeyOverridesCodec::write);
       }
+      out.flag(23, queue.keyBackoff() == Queue.KeyBackoff.HOLD);
     }
 
     private static PutQueue readPut(ProtoFields in) {
@@ -170,7 +177,9 @@ public sealed interface QueueCommand extends Command {
               new Queue.Order(in.flag(14), in.flag(15)),
               in.small(16) == 0 ? null : new Queue.Rate(in.small(16), in.span(17), in.small(18)),
               in.maybe(19, ProtoReader::span),
-              in.flag(21) ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
+              in.flag(21)
+                  ? Queue.KeyBackoff.RELEASE
+                  : in.flag(23) ? Queue.KeyBackoff.HOLD : Queue.KeyBackoff.BY_LIMIT,
               in.has(22) ? in.message(22, KeyOverridesCodec::read) : KeyOverrides.NONE);
       return new PutQueue(
           queue, in.flag(8), in.maybeMessage(20, inner -> readPut(inner.fields()).queue()));

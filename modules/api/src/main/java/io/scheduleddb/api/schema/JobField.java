@@ -16,7 +16,7 @@ public final class JobField<T> {
   private final FieldType<T> type;
   private final String group;
   private final Function<JobSpec, @Nullable T> value;
-  private final BiPredicate<JobSpec, T> shown;
+  private final Function<JobSpec, @Nullable T> shown;
   private final @Nullable Place place;
   private final String standard;
   private final String text;
@@ -35,7 +35,7 @@ public final class JobField<T> {
     this.type = row.type;
     this.group = row.group;
     this.value = row.value;
-    this.shown = row.shown;
+    this.shown = row.shown != null ? row.shown : row.value;
     this.place = row.place;
     this.standard = row.standard;
     this.text = text;
@@ -80,8 +80,7 @@ public final class JobField<T> {
 
   /// Returns the value to include in a response, or null if it is absent or irrelevant.
   public @Nullable T shown(JobSpec spec) {
-    T value = of(spec);
-    return value != null && shown.test(spec, value) ? value : null;
+    return shown.apply(spec);
   }
 
   /// Returns whether the field has a value in `spec` other than the first constant of a choice,
@@ -115,7 +114,7 @@ public final class JobField<T> {
     private final FieldType<T> type;
     private String group = "";
     private Function<JobSpec, @Nullable T> value = _ -> null;
-    private BiPredicate<JobSpec, T> shown = (_, _) -> true;
+    private @Nullable Function<JobSpec, @Nullable T> shown;
     private @Nullable Place place;
     private String standard = "";
     private String reply = "";
@@ -135,7 +134,15 @@ public final class JobField<T> {
       return this;
     }
 
-    Row<T> shownWhen(BiPredicate<JobSpec, T> shown) {
+    Row<T> shownWhen(BiPredicate<JobSpec, T> isShown) {
+      return shownAs(spec -> {
+        T stored = value.apply(spec);
+        return stored != null && isShown.test(spec, stored) ? stored : null;
+      });
+    }
+
+    /// Sets the value for responses, if that isn't the one that is stored.
+    Row<T> shownAs(Function<JobSpec, @Nullable T> shown) {
       this.shown = shown;
       return this;
     }

@@ -405,7 +405,7 @@ public final class JobSchema {
               .shownWhen((spec, priority) ->
                   spec.placement().queue() != null || priority != QueuePlacement.USUAL_PRIORITY)
               .required(LINE, 2)
-              .standard("5"),
+              .standard("14"),
           """
           Among the jobs that are waiting in a queue, those with a higher priority start first. One
           level is equivalent to ten seconds of waiting\
@@ -416,8 +416,8 @@ public final class JobSchema {
           row("concurrency_key", word(256)).from(spec -> spec.placement().key()).optional(LINE, 3),
           """
           Jobs with the same queue and key run in order of scheduled time, one at a time or up to
-          the queue's `key_concurrency`. A failing job blocks the others until its last attempt,
-          unless the queue has `key_backoff: release`\
+          the queue's `key_concurrency`. With a limit of one, an execution holds the key until its
+          outcome. Any other limit counts only running work\
           """);
 
   public static final JobField<Boolean> HOLD_KEY =
@@ -426,8 +426,9 @@ public final class JobSchema {
               .from(spec -> spec.policies().holdKey())
               .optional(POLICIES, 10),
           """
-          If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends \
-          it only to its own descendants. Otherwise, waits release the key. Requires `handler`\
+          Whether an execution keeps its `concurrency_key` while it sleeps or waits, and lends it \
+          only to its own descendants. The default is `true` for a key with a limit of one. \
+          Requires `handler`\
           """);
 
   public static final JobField<String> UNIQUE_KEY =
@@ -636,7 +637,8 @@ public final class JobSchema {
               .optional(RETRY, 10),
           """
           How long to keep trying after the first failure. The attempts and backoffs that you omit \
-          are chosen to last that long\
+          are chosen to last that long. The default is `1d` for a job that holds a \
+          `concurrency_key` between attempts\
           """);
 
   public static final JobField<Long> MAX_ATTEMPTS =
@@ -647,8 +649,8 @@ public final class JobSchema {
               .required(RETRY, 1)
               .standard("5"),
           """
-          The maximum number of attempts, including the first. Without `give_up_after`, setting it \
-          selects the backoffs of the short policy, so five attempts last only 15 seconds\
+          The maximum number of attempts, including the first. If omitted, it is raised as far as \
+          the time limit or short backoffs require\
           """);
 
   public static final JobField<Duration> INITIAL_BACKOFF =
@@ -666,7 +668,7 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> spec.retry().multiplier())
               .required(RETRY, 3)
-              .standard("2"),
+              .standard("3"),
           "The factor by which the backoff grows after each retry");
 
   public static final JobField<Duration> MAX_BACKOFF =
@@ -675,8 +677,11 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> spec.retry().maxBackoff())
               .required(RETRY, 4)
-              .standard("5m"),
-          "The maximum delay between attempts");
+              .standard("24h"),
+          """
+          The maximum delay between attempts. If omitted, it is lower for a job that holds a \
+          `concurrency_key` or has a `fixed_delay`\
+          """);
 
   public static final JobField<Boolean> RETRY_JITTER =
       add(
@@ -686,8 +691,8 @@ public final class JobSchema {
               .required(RETRY, 5)
               .standard("full"),
           """
-          `full` or `true`: wait a random time up to the backoff, and at least half of it if
-          retries stop at the next execution. `none` or `false`: wait exactly the backoff\
+          `full` or `true`: shorten each backoff randomly by up to half. `none` or `false`: wait
+          exactly the backoff\
           """);
 
   public static final JobField<Duration> MAX_AGE =
@@ -698,8 +703,7 @@ public final class JobSchema {
               .optional(RETRY, 6),
           """
           No retry is due later than this after the scheduled time, even if the job started late. \
-          Alone, it makes the job keep trying until then. With `misfire_max_age`, no retry starts \
-          later either\
+          The job keeps trying until then. With `misfire_max_age`, no retry starts later either\
           """);
 
   public static final JobField<RetryOn> RETRY_ON =
@@ -713,20 +717,21 @@ public final class JobSchema {
           The failures to retry; any other failure is final. Accepts status codes (`404`), status
           classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
           `connection_error`, `dns_error`, `tls_error`, `unknown`, `lease_expired`, `work_failed`,
-          408, 425, 429 and `5xx`\
+          408, 425, 429, `5xx`, and 404 for an hour\
           """);
 
   public static final JobField<Boolean> UNTIL_NEXT_EXECUTION =
       add(
           row("until_next_execution", new FieldType.Bool())
               .in(RETRIES)
-              .from(spec -> spec.retry().untilNext() ? true : null)
+              .from(spec -> {
+                boolean stops = spec.retry().stopsAtNextExecution();
+                return stops == spec.retry().isDefault() ? null : stops;
+              })
+              .shownAs(spec -> spec.retry().stopsAtNextExecution() ? null : false)
               .optional(RETRY, 8)
-              .reply("Omitted for the default policy"),
-          """
-          If `true`, retries stop at the job's next scheduled time, and jitter shortens a backoff \
-          by at most half. The default policy always works like this\
-          """);
+              .reply("Omitted if `true`"),
+          "If `true`, the default, retries stop at the job's next scheduled time");
 
   public static final JobField<Boolean> AFTER_SHUTDOWN =
       add(

@@ -66,15 +66,6 @@ public final class JobValues {
     }
   }
 
-  /// Fills in the unset retry fields.
-  public void complete(RetryPolicy defaults) {
-    complete(JobSchema.MAX_ATTEMPTS, () -> (long) defaults.maxAttempts());
-    complete(JobSchema.INITIAL_BACKOFF, defaults::initialBackoff);
-    complete(JobSchema.MULTIPLIER, defaults::multiplier);
-    complete(JobSchema.MAX_BACKOFF, defaults::maxBackoff);
-    complete(JobSchema.RETRY_JITTER, defaults::jitter);
-  }
-
   /// Builds the spec from these values, which must include all required fields. The caller supplies
   /// the schedule, because building it needs time zone data.
   public JobSpec spec(Schedule schedule) {
@@ -186,7 +177,7 @@ public final class JobValues {
   public RetryPolicy retry() {
     Long attempts = get(JobSchema.MAX_ATTEMPTS);
     if (attempts == null) {
-      return RetryPolicy.SHORT;
+      return RetryPolicy.FORMER_SHORT;
     }
     RetryPolicy policy =
         new RetryPolicy(
@@ -200,7 +191,7 @@ public final class JobValues {
             get(JobSchema.RETRY_ON, RetryOn.DEFAULT),
             false,
             get(JobSchema.AFTER_SHUTDOWN, false));
-    return get(JobSchema.UNTIL_NEXT_EXECUTION, false) ? policy.untilNextExecution() : policy;
+    return policy.stoppingAtNextExecution(get(JobSchema.UNTIL_NEXT_EXECUTION, policy.isDefault()));
   }
 
   private <T> T required(JobField<T> field) {

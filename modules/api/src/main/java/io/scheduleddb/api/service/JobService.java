@@ -17,6 +17,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Cadence;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Instant;
 import java.util.List;
@@ -221,6 +222,9 @@ public interface JobService {
   ///
   /// @param next at least two of the job's upcoming scheduled times, or all of them
   String retrySummary(JobSpec spec, List<Instant> next);
+
+  /// Returns the retry fields of a job whose values are defaults that depend on its other fields.
+  List<JobField<?>> derivedRetryFields(JobSpec spec);
 
   /// Returns the run that a job loses by changing to `after`, or null.
   ///

@@ -104,6 +104,9 @@ public interface JobStore extends AutoCloseable {
     /// Returns whether deliveries are paused.
     DeliveryState deliveryState();
 
+    /// Returns the job number up to which the jobs of earlier releases are upgraded; 0 at first.
+    long upgradedThrough();
+
     WriteBudget writeBudget();
 
     StorageHold storageHold();
@@ -167,6 +170,8 @@ public interface JobStore extends AutoCloseable {
     PastSpecStore.Writer pastSpecs();
 
     void put(DeliveryState state);
+
+    void setUpgradedThrough(long job);
 
     void put(WriteBudget budget, StorageHold hold);
 

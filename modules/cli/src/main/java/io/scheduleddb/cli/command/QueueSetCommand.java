@@ -44,7 +44,7 @@ final class QueueSetCommand {
         .option(
             "--key-backoff",
             "MODE",
-            "hold (default), or release so that a job that waits to retry doesn't block its key")
+            "hold or release a key between attempts (default: hold if its limit is 1), or none")
         .option(
             "--key",
             "KEY",

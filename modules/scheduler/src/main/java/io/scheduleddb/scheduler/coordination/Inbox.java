@@ -103,6 +103,9 @@ public final class Inbox {
     /// Individual jobs were marked for rescheduling because of a calendar change.
     record JobsBehind() implements ForTasks {}
 
+    /// The log has settled a command of the `JobUpgrader`.
+    record JobsUpgraded() implements ForTasks {}
+
     /// The log has settled a command of the `CalendarRescheduler`.
     record Rescheduled(Command command, Reply reply) implements ForTasks {}
 

@@ -97,7 +97,7 @@ public final class FailureReporter {
   /// retry policy continues with long delays.
   private static boolean isLastQuickAttempt(Job job, SlotEntry entry) {
     return job.spec().retry().stopsAtNextExecution()
-        && entry.attempt() - entry.cause().before() == RetryPolicy.SHORT.maxAttempts();
+        && entry.attempt() - entry.cause().before() == RetryPolicy.QUICK_ATTEMPTS;
   }
 
   private static Event about(

@@ -297,7 +297,7 @@ public final class OverlapRules {
 
   /// Returns whether the execution has used up its first few attempts, which have short delays.
   private boolean hasUsedQuickAttempts(SlotEntry entry) {
-    return RetryBudget.countedAttempt(reader.notes(), entry) > RetryPolicy.SHORT.maxAttempts();
+    return RetryBudget.countedAttempt(reader.notes(), entry) > RetryPolicy.QUICK_ATTEMPTS;
   }
 
   /// Returns whether `fire_all` makes a scheduled time wait although it is on time.

@@ -14,8 +14,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the execution that ends the retries of another, under `RetryPolicy.stopsAtNextExecution`.
-/// That also applies to the descendants of a recurring job that have the default policy, because
-/// they keep its execution open.
+/// That also applies to the descendants of a recurring job, because they keep its execution open.
 record RecurringRetryRules(FollowingExecutions followers) {
 
   Successor successor(JobSpec spec, SlotEntry entry, Instant now) {
@@ -60,7 +59,7 @@ record RecurringRetryRules(FollowingExecutions followers) {
     }
     JobStore.Reader store = followers.reader();
     // The spec of a call in flight lacks the label that marks a child.
-    Job job = spec.retry().isBasedOnDefault() ? store.job(entry.job()) : null;
+    Job job = store.job(entry.job());
     SlotEntry run = null;
     while (job != null && !job.spec().schedule().recurring()) {
       ParentLink parent = StepRecords.parentOf(store.notes(), job);

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,10 +61,11 @@ record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff back
 
   /// Returns the time to which a backoff is shortened if it would exceed the deadline. The default
   /// backoffs triple, so giving up instead could leave most of the time unused. Returns null if
-  /// there is no deadline, or if the user chose the backoffs and no `give_up_after`.
+  /// there is no deadline, or only a `max_age` for backoffs that the user chose.
   @Nullable Instant lastRetry() {
+    RetryPolicy policy = spec.retry();
     return deadline != null
-            && (spec.retry().giveUpAfter() != null || spec.retry().isBasedOnDefault())
+            && (!deadline.isMaxAge() || policy.giveUpAfter() != null || policy.hasDefaultBackoffs())
         ? deadline.at().minus(margin())
         : null;
   }
@@ -106,13 +108,13 @@ record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff back
   private Next before(Successor.At following, int failures, Attempt.Result result) {
     Instant at = backoff.next(spec.retry(), failures, result);
     boolean expiresFirst = deadline != null && deadline.at().isBefore(following.start);
-    if (at == null || (expiresFirst && spec.retry().isLasting())) {
+    if (at == null || (expiresFirst && lastRetry() != null)) {
       return inTime(at, failures, result);
     }
     Instant fitting = notAfter(following.start.minus(reserve(following)), at, result);
-    // A policy that the user chose keeps its attempts, even if one could outlast the time that is
+    // Backoffs that the user chose keep their attempts, even if one could outlast the time that is
     // left.
-    boolean keeps = spec.retry().untilNext() && at.isBefore(following.start);
+    boolean keeps = !spec.retry().hasDefaultBackoffs() && at.isBefore(following.start);
     Instant chosen =
         fitting != null ? fitting : keeps ? at : soon(following.start, failures, result);
     return chosen != null
@@ -129,7 +131,7 @@ record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff back
     Duration limit = spec.target().attemptLimit();
     return lease != null
             && lease.workTimeout().equals(LeaseTerms.DEFAULT_WORK_TIMEOUT)
-            && spec.retry().isBasedOnDefault()
+            && spec.retry().hasDefaultBackoffs()
         ? Collections.min(
             List.of(limit, Duration.ofMillis(Math.max(0, following.interval.toMillis() / 2))))
         : limit;

@@ -12,7 +12,6 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
-import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NoteStore;
@@ -31,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// at-most-once job is retried only if no byte of the request was sent.
 public final class RetryRules {
   private static final int GONE = 410;
+
+  /// How long a 404 is retried, unless `retry.on` names it.
+  private static final Duration NOT_FOUND_LIMIT = Duration.ofHours(1);
 
   /// The reason of a retry that has passed its [StartDeadline].
   public static final String EXPIRED =
@@ -66,38 +68,49 @@ public final class RetryRules {
       // repeated.
       return spent ? new Verdict.Final(Outcome.UNKNOWN) : new Verdict.Retry(result.endedAt());
     }
+    boolean isBrief = spec.retry().on().includesBriefly(error, result.httpStatus());
     if (spent
         || !(ThrottledReceivers.isReported(result)
+            || isBrief
             || isRetried(spec, error, result.httpStatus()))) {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
     RetryPlanner.Successor successor = recurring.successor(spec, entry, result.endedAt());
-    return switch (planner(spec, entry, result.endedAt()).next(failures, result, successor)) {
+    RetryPlanner planner = planner(spec, entry, result.endedAt());
+    RetryPlanner.Next next = planner.next(failures, result, successor);
+    if (isBrief && next instanceof RetryPlanner.Next.Retry(Instant at)) {
+      return withinNotFoundLimit(at, entry, result);
+    }
+    return switch (next) {
       case RetryPlanner.Next.Retry(Instant at) -> new Verdict.Retry(at);
-      case RetryPlanner.Next.Stop(var reason) ->
-          end(error, reason != null ? reason : shortDefaultRemedy(spec));
+      case RetryPlanner.Next.Stop(var reason) -> end(error, reason);
     };
+  }
+
+  /// Returns the verdict on a 404 whose retry would be due `at`. The last one is due at the limit,
+  /// which counts from the first of the consecutive attempts with this status.
+  private Verdict withinNotFoundLimit(Instant at, SlotEntry entry, Attempt.Result result) {
+    int before = RetryBudget.attemptsBefore(store.notes(), entry);
+    Instant since =
+        store.attempts(entry.job(), entry.due()).reversed().stream()
+            .takeWhile(
+                each -> each.number() > before && each.result().httpStatus() == result.httpStatus())
+            .map(each -> each.result().endedAt())
+            .reduce(result.endedAt(), (_, earlier) -> earlier);
+    Instant end = since.plus(NOT_FOUND_LIMIT);
+    // Without the margin, a node whose clock is slightly behind would repeat the last retry.
+    return result.endedAt().plusSeconds(1).isBefore(end)
+        ? new Verdict.Retry(at.isBefore(end) ? at : end)
+        : new Verdict.Final(
+            Outcome.FAILED,
+            "not retried, because the receiver has responded with 404 for an hour; check the URL, or add 404 to retry.on");
   }
 
   private RetryPlanner planner(JobSpec spec, SlotEntry entry, Instant failedAt) {
     Supplier<List<Attempt>> attempts = () -> store.attempts(entry.job(), entry.due());
     return new RetryPlanner(
         spec, RetryDeadline.of(spec.retry(), entry, store.notes(), attempts, failedAt), backoff);
-  }
-
-  /// Explains why a job has given up within seconds, if it didn't ask for that.
-  private static @Nullable String shortDefaultRemedy(JobSpec spec) {
-    String field =
-        spec.placement().key() != null
-            ? "concurrency_key"
-            : spec.schedule() instanceof Schedule.FixedDelay ? "fixed_delay" : null;
-    return field != null
-            && spec.retry().hasTimingOf(RetryPolicy.SHORT)
-            && spec.retry().timeLimit() == null
-        ? "a job with a %s gets only %d quick attempts by default; to keep trying, set retry.give_up_after"
-            .formatted(field, RetryPolicy.SHORT.maxAttempts())
-        : null;
   }
 
   /// Returns whether it is certain that a handler's failure, now or later, ends the execution.

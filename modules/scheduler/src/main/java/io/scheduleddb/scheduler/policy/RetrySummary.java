@@ -32,7 +32,7 @@ public final class RetrySummary {
 
   private RetrySummary() {}
 
-  /// Returns a text such as `5 attempts over 15 seconds`.
+  /// Returns a text such as `5 attempts over 40 seconds`.
   ///
   /// @param interval the time until the next execution, or null if none ends the retries
   public static String of(JobSpec spec, @Nullable Duration interval) {

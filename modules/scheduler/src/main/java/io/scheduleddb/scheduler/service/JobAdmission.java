@@ -3,8 +3,6 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
@@ -22,6 +20,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.schema.RetryDefaults;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
@@ -129,9 +128,8 @@ public final class JobAdmission {
     return spec;
   }
 
-  /// Like [#spec(JobDraft,Instant)], for a draft that replaces `stored`.
-  JobSpec spec(JobDraft draft, @Nullable Job stored, Instant now) {
-    return defaults.keepStoredRetry(draft, spec(draft, now), stored);
+  List<JobField<?>> derivedRetryFields(JobSpec spec) {
+    return RetryDefaults.derivedFields(spec, defaults.options().maxAttempts());
   }
 
   /// Returns the warnings about a draft.
@@ -181,9 +179,8 @@ public final class JobAdmission {
       return List.of();
     }
     try {
-      JobId id = draft.get(JobSchema.MAX_AGE) == null ? null : draft.id();
-      JobSpec spec = spec(draft, id == null ? null : commandClient.reader().job(id), now);
-      return new RetryWarnings(draft, spec, defaults.standardRetry(draft))
+      JobSpec spec = spec(draft, now);
+      return new RetryWarnings(draft, spec, defaults.retries(draft.values()).standard())
           .find(dueTimes.next(spec, now, WARNING_TIMES), now);
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.
@@ -214,11 +211,6 @@ public final class JobAdmission {
 
   /// Rejects the retry options that the rest of the job would override.
   private static void checkRetry(JobDraft draft, JobSpec spec) {
-    if (!draft.get(JobSchema.UNTIL_NEXT_EXECUTION, true) && spec.retry().isDefault()) {
-      throw bad(
-          "/retry/until_next_execution",
-          "can't be false for the default policy; also change a field such as max_attempts");
-    }
     if (!draft.get(JobSchema.AFTER_SHUTDOWN, true) && spec.retry().maxAttempts() > 1) {
       throw bad("/retry/after_shutdown", "can be false only with max_attempts: 1");
     }

@@ -69,7 +69,7 @@ record ReplaceCommandFactory(
   }
 
   private JobSpec spec(JobDraft draft, @Nullable Job stored, Instant from) {
-    JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, stored, from), stored);
+    JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, from), stored);
     return stored == null
         ? spec
         : editRules().edited(stored, ImplicitAnchors.keep(draft, spec, stored.spec(), from), from);

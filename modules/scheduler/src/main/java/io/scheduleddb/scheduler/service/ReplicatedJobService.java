@@ -26,6 +26,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.store.JobScan;
@@ -662,6 +663,11 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Outlook outlook(Job job, int count) {
     return outlook(job.spec(), count == 0 ? List.of() : upcoming(job, count));
+  }
+
+  @Override
+  public List<JobField<?>> derivedRetryFields(JobSpec spec) {
+    return admission.derivedRetryFields(spec);
   }
 
   @Override

@@ -15,7 +15,6 @@ import io.scheduleddb.scheduler.policy.RetrySummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -28,11 +27,11 @@ final class RetryWarnings {
   private final JobDraft draft;
   private final JobSpec spec;
   private final RetryPolicy policy;
-  private final RetryPolicy standard;
+  private final JobValues standard;
 
   /// @param spec the job that `draft` defines
-  /// @param standard the policy that it would get without retry fields
-  RetryWarnings(JobDraft draft, JobSpec spec, RetryPolicy standard) {
+  /// @param standard the values that it would get without retry fields
+  RetryWarnings(JobDraft draft, JobSpec spec, JobValues standard) {
     this.standard = standard;
     this.draft = draft;
     this.spec = spec;
@@ -44,14 +43,14 @@ final class RetryWarnings {
     boolean isPlain =
         draft.get(JobSchema.DELAY) != null
             && draft.get(JobSchema.AFTER) == null
-            && draft.get(JobSchema.DELIVERY) != Guarantee.AT_MOST_ONCE
-            && draft.get(JobSchema.MAX_ATTEMPTS, 0L) < RetryPolicy.DEFAULT.maxAttempts();
+            && draft.get(JobSchema.DELIVERY) != Guarantee.AT_MOST_ONCE;
     for (JobField<?> field : JobSchema.RETRY_TIMING) {
       if (draft.get(field) != null && !(isPlain && field == JobSchema.MAX_ATTEMPTS)) {
         return true;
       }
     }
-    return draft.get(JobSchema.RETRY_ON) != null;
+    return draft.get(JobSchema.RETRY_ON) != null
+        || !draft.get(JobSchema.UNTIL_NEXT_EXECUTION, true);
   }
 
   /// Returns the warnings.
@@ -67,12 +66,12 @@ final class RetryWarnings {
                   spec.target() instanceof Target.Worker ? "a worker job" : "a webhook",
                   String.join(", ", policy.on().causes())));
     }
-    if (chosen.isEmpty()) {
+    if (chosen.isEmpty() && policy.stopsAtNextExecution()) {
       return List.of();
     }
     if (policy.maxAttempts() == 1) {
       return chosen.stream()
-          .filter(name -> !name.equals(JobSchema.MAX_ATTEMPTS.name()))
+          .filter(name -> !name.equals(JobSchema.MAX_ATTEMPTS.name()) && !isComplete())
           .map(name -> "retry." + name + " has no effect, because max_attempts is 1")
           .toList();
     }
@@ -91,31 +90,9 @@ final class RetryWarnings {
             .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
             .toList();
     String age = maxAge(now);
-    boolean setsOnlyAttempts = chosen.equals(List.of(JobSchema.MAX_ATTEMPTS.name()));
-    return Stream.of(
-            age != null ? age : unreachedLimit(gaps),
-            setsOnlyAttempts ? shorterThanDefault(gaps) : null,
-            skippedRuns(gaps))
+    return Stream.of(age != null ? age : unreachedLimit(gaps), skippedRuns(gaps))
         .filter(Objects::nonNull)
         .toList();
-  }
-
-  /// Setting `max_attempts` selects the short backoffs, so asking for more can give up sooner.
-  private @Nullable String shorterThanDefault(List<Duration> gaps) {
-    Duration own = policy.totalBackoff();
-    Duration usual =
-        Stream.concat(Stream.of(standard.totalBackoff()), gaps.stream())
-            .min(Comparator.naturalOrder())
-            .orElseThrow();
-    return policy.maxAttempts() >= RetryPolicy.DEFAULT.maxAttempts()
-            && policy.multiplier() < standard.multiplier()
-            && own.compareTo(usual) < 0
-        ? "retry.max_attempts of %d gives up within %s, but the default keeps trying for up to %s; remove it, or set retry.give_up_after instead"
-            .formatted(
-                policy.maxAttempts(),
-                DurationText.approximate(own),
-                DurationText.approximate(usual))
-        : null;
   }
 
   private boolean listsOnlyImpossibleFailures() {
@@ -129,20 +106,14 @@ final class RetryWarnings {
             && causes.stream().allMatch(cause -> RetryOn.parse(cause).namesLeaseError());
   }
 
-  /// Returns whether the user chose a field's value. A policy that was read from the server, or
-  /// merged with a patch, also spells out its defaults.
   private boolean isChosen(JobField<?> field) {
-    boolean isComplete =
-        JobSchema.RETRY_ATTEMPTS.stream().allMatch(each -> draft.get(each) != null);
-    return draft.get(field) != null
-        && !(isComplete
-            && (isFrom(RetryPolicy.SHORT, field) || isFrom(RetryPolicy.DEFAULT, field)));
+    return draft.get(field) != null && !Objects.equals(draft.get(field), standard.get(field));
   }
 
-  private boolean isFrom(RetryPolicy defaults, JobField<?> field) {
-    JobValues values = new JobValues();
-    values.complete(defaults);
-    return Objects.equals(draft.get(field), values.get(field));
+  /// Returns whether the draft has all attempts and backoffs, like a policy that was read from the
+  /// server or merged with a patch.
+  private boolean isComplete() {
+    return JobSchema.RETRY_ATTEMPTS.stream().allMatch(each -> draft.get(each) != null);
   }
 
   private @Nullable String maxAge(Instant now) {
@@ -169,7 +140,7 @@ final class RetryWarnings {
 
   /// Warns if the retries end before the shorter of the time limits.
   private @Nullable String unreachedLimit(List<Duration> gaps) {
-    Duration giveUpAfter = policy.giveUpAfter();
+    Duration giveUpAfter = isChosen(JobSchema.GIVE_UP_AFTER) ? policy.giveUpAfter() : null;
     Duration maxAge = policy.maxAge();
     boolean isAge = giveUpAfter == null || (maxAge != null && maxAge.compareTo(giveUpAfter) < 0);
     Duration age = isAge ? maxAge : giveUpAfter;
@@ -185,33 +156,10 @@ final class RetryWarnings {
           + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false and overlap_policy to allow";
     }
     Duration calls = spec.target().timeout().multipliedBy(policy.maxAttempts() - 1L);
-    // A user who leaves the attempts to the defaults expects them to last under any jitter.
-    Duration backoffs = policy.totalBackoff().dividedBy(policy.isBasedOnDefault() ? 2 : 1);
-    return age.compareTo(backoffs.plus(calls)) > 0
-        ? "%s isn't reached, because the policy gives %s%s; %s"
-            .formatted(
-                field,
-                RetrySummary.attempts(spec, null),
-                policy.isBasedOnDefault() ? ", of which jitter removes up to half" : "",
-                remedy(age))
+    return age.compareTo(policy.totalBackoff().plus(calls)) > 0
+        ? "%s isn't reached, because the policy gives %s; to reach it, remove the other timing fields from retry"
+            .formatted(field, RetrySummary.attempts(spec, null))
         : null;
-  }
-
-  /// Returns settings that reach `age`. Without `give_up_after`, more attempts alone can shorten
-  /// the retries, because setting `max_attempts` changes the defaults of the other fields.
-  private String remedy(Duration age) {
-    if (policy.giveUpAfter() != null) {
-      return "to reach it, remove the other timing fields from retry";
-    }
-    Duration backoff = age.dividedBy(RetryPolicy.LONGEST_BACKOFFS_PER_AGE);
-    Duration rounded =
-        backoff.toHours() > 0
-            ? Duration.ofHours(backoff.toHours() + 1)
-            : Duration.ofMinutes(backoff.toMinutes() + 1);
-    Duration longest = Collections.max(List.of(rounded, policy.initialBackoff()));
-    return longest.compareTo(RetryPolicy.LONGEST_BACKOFF) > 0
-        ? "lower it"
-        : "to reach it, set max_attempts to 100, multiplier to 2 and max_backoff to " + longest;
   }
 
   private @Nullable String skippedRuns(List<Duration> gaps) {
@@ -235,7 +183,7 @@ final class RetryWarnings {
           case ALLOW, REPLACE -> false;
         };
     return skips
-        ? "retries (%s) can make the job skip later runs, which are %s apart; set retry.until_next_execution, or overlap_policy allow"
+        ? "retries (%s) can make the job skip later runs, which are %s apart; set retry.until_next_execution to true, or overlap_policy to allow"
             .formatted(RetrySummary.attempts(spec, null), DurationText.approximate(gap))
         : null;
   }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -69,7 +70,7 @@ final class RedeliveredSteps {
         FailedSteps.forget(number, due, context);
       }
     } else {
-      if (job.spec().policies().holdsKey()) {
+      if (QueueTickets.holdsKey(job.spec(), context)) {
         StepOperations.updateChildren(job, due, context);
       }
       lastSteps(records, context)

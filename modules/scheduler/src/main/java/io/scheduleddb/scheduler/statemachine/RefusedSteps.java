@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -98,9 +99,9 @@ final class RefusedSteps {
   private static boolean blocksOthers(StoredLease lease, ApplyContext context) {
     JobSpec spec = Objects.requireNonNull(context.writer().job(lease.job())).spec();
     QueuePlacement placement = spec.placement();
-    // With `hold_key`, a snooze gives the key only to descendants.
+    // A snooze gives a held key only to descendants.
     boolean freesKey =
-        !spec.policies().holdsKey()
+        !QueueTickets.holdsKey(spec, context)
             || context.stepsOrEmpty(lease.job(), lease.due()).hasOpenDescendants();
     String queue = placement.name();
     String key = placement.jobKey();

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.util.List;
 import java.util.Objects;
 
@@ -38,9 +39,9 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     JobSpec after = replace.job().spec();
     List<SlotEntry> active = context.open(job.number()).timedOr(LEASED).stream().toList();
     active.forEach(context::changed);
-    if ((before.policies().holdsKey() || after.policies().holdsKey())
-        && !(before.policies().holdsKey() == after.policies().holdsKey()
-            && before.placement().equals(after.placement()))) {
+    boolean held = QueueTickets.holdsKey(before, context);
+    boolean holds = QueueTickets.holdsKey(after, context);
+    if ((held || holds) && !(held == holds && before.placement().equals(after.placement()))) {
       context
           .entries(job)
           .forEach(entry -> StepOperations.updateChildren(job, entry.due(), context));

@@ -14,6 +14,7 @@ import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -80,7 +81,7 @@ final class StepTransitions {
     }
     // Descendants that outlast it no longer wait for its resume or its key.
     if (outcome != Outcome.CANCELLED
-        && (wasHeld || job.spec().policies().holdsKey())
+        && (wasHeld || QueueTickets.holdsKey(job.spec(), context))
         && records.hasOpenDescendants()) {
       StepOperations.updateChildren(job, due, context);
     }

@@ -248,7 +248,7 @@ final class Suspensions {
   }
 
   /// Queues a suspended execution, unless it has already been woken. If a pause holds it, its
-  /// ticket only loses its deadline, and its key unless the job has `hold_key`.
+  /// ticket only loses its deadline, and its key unless the job holds that.
   static void wake(Job job, SlotEntry entry, ApplyContext context) {
     if (!isWaiting(entry, context)) {
       return;

@@ -43,7 +43,7 @@ class BackoffTest {
 
   @Test
   void otherPoliciesUseFullJitter() {
-    assertEquals(Duration.ZERO, span(RetryPolicy.SHORT, LEAST));
+    assertEquals(Duration.ZERO, span(RetryPolicy.FORMER_SHORT, LEAST));
     RetryPolicy almost =
         new RetryPolicy(13, Duration.ofSeconds(1), 3, Duration.ofDays(1), true, null);
     assertEquals(Duration.ZERO, span(almost, LEAST));
@@ -53,7 +53,7 @@ class BackoffTest {
   void retryAfterIsCappedAtAnHourOrTheMaxBackoff() {
     Backoff backoff = new Backoff(LEAST);
     Attempt.Result later = refused(Duration.ofDays(9));
-    assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.SHORT, 1, later));
+    assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.FORMER_SHORT, 1, later));
     assertEquals(Duration.ofDays(1), backoff.after(RetryPolicy.DEFAULT, 1, later));
   }
 }

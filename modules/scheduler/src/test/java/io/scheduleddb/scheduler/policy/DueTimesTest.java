@@ -33,7 +33,7 @@ class DueTimesTest {
                 Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_LEAST_ONCE),
             new Target.Http(
                 "http://h/", "POST", List.of(), null, Target.Body.RAW, Duration.ofSeconds(1)),
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             new TreeMap<>(),
             null);
     return new Job(1, spec, status, T, 1, T, T, 1, null, null, null, Streak.NONE);

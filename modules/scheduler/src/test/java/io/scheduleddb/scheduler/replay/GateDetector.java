@@ -77,6 +77,8 @@ public final class GateDetector implements Predicate<String> {
           "CustomerIsolationTest#aHoldEndsWithItsRateDuringARollingUpgrade",
           "CustomerIsolationTest#aReceiverThatHangsFillsItsQueueDuringARollingUpgrade",
           "CustomerIsolationTest#acceptedCallbacksFillTheirQueueDuringARollingUpgrade",
+          "ExclusiveKeysTest#aSleepReleasesItsKeyDuringARollingUpgrade",
+          "ExclusiveKeysTest#aBackoffKeepsItsShareDuringARollingUpgrade",
           "PendingExecutionTest#aTriggerAddsAConcurrentExecutionDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",

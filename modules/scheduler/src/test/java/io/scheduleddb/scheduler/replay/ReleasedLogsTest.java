@@ -80,7 +80,7 @@ class ReleasedLogsTest {
   @Test
   void theLogsContainEveryReleasedCommand() {
     // List a new command here until the logs of its release are recorded.
-    Set<Class<?>> unreleased = Set.of(JobCommand.RestartJob.class);
+    Set<Class<?>> unreleased = Set.of(JobCommand.RestartJob.class, JobCommand.UpgradeJobs.class);
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));

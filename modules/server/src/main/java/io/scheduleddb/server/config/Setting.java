@@ -141,7 +141,7 @@ public enum Setting {
           + " extended to include events and changes of existing jobs; auto and all mean on;"
           + " default on"),
   MAX_EXECUTION_ATTEMPTS(
-      "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"
+      "attempts for jobs that set neither their number nor a time limit, 1 to 100; default: 14"
           + " in three days"),
   JOB_EXECUTION_TIMEOUT("timeout of a call, for jobs that don't set their own; default 30s"),
   SHUTDOWN_TIMEOUT("how long a stopping node waits for in-flight calls; default 20s"),

@@ -14,7 +14,7 @@ final class OldRetryColumns {
     Long maxAttempts = row.numberOrNull();
     if (maxAttempts == null) {
       row.skip(COUNT - 1);
-      return RetryPolicy.SHORT;
+      return RetryPolicy.FORMER_SHORT;
     }
     RetryPolicy policy =
         new RetryPolicy(

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Released scripts never change.
 public final class Schema {
   /// The schema that this code reads and writes.
-  public static final int CURRENT = 35;
+  public static final int CURRENT = 36;
 
   /// The schema of release 1.1. The next one exists only while its rows are migrated.
   public static final int LAST_WITH_OLD_ROWS = 30;

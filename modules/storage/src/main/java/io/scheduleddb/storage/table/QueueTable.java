@@ -108,7 +108,7 @@ public record QueueTable(Session session) implements QueueStore.Settings {
       keyRate == null ? null : keyRate.period().toMillis(),
       keyRate == null ? null : nullIfZero(keyRate.burst()),
       queue.keepCompleted() == null ? null : queue.keepCompleted().toMillis(),
-      queue.releasesKeys() ? 1L : null,
+      code(queue.keyBackoff()),
       KeyOverridesCodec.toBytes(queue.keyOverrides())
     };
     session.longValues().release(CheckedTables.QUEUE, session.sql(REFERENCES).text(queue.name()));
@@ -205,8 +205,23 @@ public record QueueTable(Session session) implements QueueStore.Settings {
         new Queue.Order(row.flag(), row.flag()),
         rate(row.code(), row.millis(), row.code()),
         row.millisOrNull(),
-        row.flag() ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
+        keyBackoff(row.numberOrNull()),
         KeyOverridesCodec.fromBytes(row.bytesOrNull()));
+  }
+
+  private static @Nullable Long code(Queue.KeyBackoff keyBackoff) {
+    return switch (keyBackoff) {
+      case BY_LIMIT -> null;
+      case HOLD -> 0L;
+      case RELEASE -> 1L;
+    };
+  }
+
+  private static Queue.KeyBackoff keyBackoff(@Nullable Long code) {
+    if (code == null) {
+      return Queue.KeyBackoff.BY_LIMIT;
+    }
+    return code == 0 ? Queue.KeyBackoff.HOLD : Queue.KeyBackoff.RELEASE;
   }
 
   private static Queue.@Nullable Rate rate(int starts, Duration period, int burst) {

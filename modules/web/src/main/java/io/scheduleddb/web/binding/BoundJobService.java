@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -282,6 +283,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public @Nullable DroppedPeriod droppedPeriod(Job before, JobSpec after, Instant next) {
     return jobs.all().droppedPeriod(before, after, next);
+  }
+
+  @Override
+  public List<JobField<?>> derivedRetryFields(JobSpec spec) {
+    return jobs.all().derivedRetryFields(spec);
   }
 
   @Override

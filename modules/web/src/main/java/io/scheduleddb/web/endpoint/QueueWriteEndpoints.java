@@ -36,7 +36,7 @@ public final class QueueWriteEndpoints {
     Queue wanted = fields.queue(name);
     Queue before = queues(exchange).settings(name);
     List<String> warnings = review(exchange, before, wanted);
-    warnings.addAll(new KeyWarnings(exchange, before, wanted, fields::has).ofPut());
+    warnings.addAll(new KeyWarnings(before, wanted, fields::has).ofPut());
     warnings.addAll(secretWarnings(exchange, wanted));
     if (exchange.query().bool("dry_run")) {
       queues(exchange).check(wanted);
@@ -75,7 +75,7 @@ public final class QueueWriteEndpoints {
     warnings.addAll(secretWarnings(exchange, wanted));
     warnings.removeAll(secretWarnings(exchange, before));
     Map<String, Object> stated = MergePatch.read(patch);
-    warnings.addAll(new KeyWarnings(exchange, before, wanted, stated::containsKey).ofPatch());
+    warnings.addAll(new KeyWarnings(before, wanted, stated::containsKey).ofPatch());
     if (Boolean.TRUE.equals(fields.paused)) {
       wanted = wanted.paused(true, before.reason());
     }

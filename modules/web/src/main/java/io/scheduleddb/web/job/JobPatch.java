@@ -3,6 +3,7 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.MergePatch;
@@ -19,8 +20,9 @@ public final class JobPatch {
 
   /// Returns the request body for the patched job.
   ///
+  /// @param derived the retry fields that the patch may derive again
   /// @throws ProblemException if the patch isn't a JSON object
-  public static String apply(String patch, JobSpec spec) {
+  public static String apply(String patch, JobSpec spec, List<JobField<?>> derived) {
     JsonBuffer shown = new JsonBuffer().open('{');
     JobWriter.writeSpec(spec, shown);
     Map<String, Object> job = MergePatch.read(JsonInput.decoded(shown.close('}').toBytes()));
@@ -33,7 +35,7 @@ public final class JobPatch {
       job.remove("unique_for");
       job.remove("unique_release");
     }
-    PolicyPatch.removeDefaults(job, changes, spec);
+    PolicyPatch.removeDefaults(job, changes, spec, derived);
     return MergePatch.apply(job, changes);
   }
 

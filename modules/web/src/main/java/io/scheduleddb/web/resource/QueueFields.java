@@ -124,11 +124,6 @@ public final class QueueFields {
             throw new ProblemException(
                 Problem.field("/key_concurrency", QueueSchema.KEY_CONCURRENCY_RANGE));
           }
-          FieldErrors errors = new FieldErrors();
-          if (it.keyBackoff == Queue.KeyBackoff.RELEASE && !it.order.fair()) {
-            errors.add("/key_backoff", "release requires order: fair; set that order, or hold");
-          }
-          errors.refuse();
         });
   }
 

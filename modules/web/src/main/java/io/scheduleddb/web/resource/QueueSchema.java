@@ -40,10 +40,13 @@ public final class QueueSchema {
           new QueueField<Boolean>(
               "key_backoff",
               QueueField.choice("hold", "release"),
-              queue -> queue.releasesKeys() ? true : null,
+              queue ->
+                  queue.keyBackoff() == Queue.KeyBackoff.BY_LIMIT
+                      ? null
+                      : queue.keyBackoff() == Queue.KeyBackoff.RELEASE,
               (it, releases) ->
                   it.keyBackoff = releases ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
-              "With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted"),
+              "Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is held, and any other is released"),
           new QueueField<KeyOverrides>(
               "key_overrides",
               QueueField.KEY_OVERRIDES,

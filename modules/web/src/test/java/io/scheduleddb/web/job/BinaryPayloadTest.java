@@ -16,6 +16,7 @@ import io.scheduleddb.api.schema.JobValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ final class BinaryPayloadTest {
   }
 
   private static Target.Http patched(String fields, String patch) {
-    return (Target.Http) stored(JobPatch.apply("{" + patch + "}", stored(job(fields)))).target();
+    return (Target.Http) stored(JobPatch.apply("{" + patch + "}", stored(job(fields)), List.of())).target();
   }
 
   private static void assertRejected(String json, String message) {
@@ -97,7 +98,7 @@ final class BinaryPayloadTest {
     assertEquals("[1]", json.payload());
     assertEquals(Target.Body.RAW, json.body());
     assertNull(patched(field("QQ=="), "\"payload_base64\":null").payload());
-    String uncalled = JobPatch.apply("{\"webhook_url\":null}", stored(job(field("QQ=="))));
+    String uncalled = JobPatch.apply("{\"webhook_url\":null}", stored(job(field("QQ=="))), List.of());
     assertNull(stored(uncalled).target().payload());
   }
 }

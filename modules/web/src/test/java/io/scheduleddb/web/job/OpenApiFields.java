@@ -55,18 +55,7 @@ final class OpenApiFields {
     return members;
   }
 
-  /// Describes a field's default. For a retry field, the schema has the value of the short policy,
-  /// which a job without `retry` normally doesn't get.
   static String defaultValue(JobField<?> field) {
-    String usual =
-        Map.<JobField<?>, String>of(
-                JobSchema.MAX_ATTEMPTS, String.valueOf(RetryPolicy.DEFAULT.maxAttempts()),
-                JobSchema.MULTIPLIER, String.valueOf((int) RetryPolicy.DEFAULT.multiplier()),
-                JobSchema.MAX_BACKOFF, RetryPolicy.DEFAULT.maxBackoff().toHours() + "h")
-            .get(field);
-    if (usual != null) {
-      return "`%s`, or `%s` in the short policy".formatted(usual, field.standard());
-    }
     return field.standard().isEmpty() ? "" : "`" + field.standard() + "`";
   }
 

@@ -15,6 +15,7 @@ import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.schema.JobValues;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ final class TargetValidatorTest {
   }
 
   private static Target patched(String fields, String patch) {
-    return stored(JobPatch.apply("{" + patch.replace('\'', '"') + "}", stored(job(fields))))
+    return stored(JobPatch.apply("{" + patch.replace('\'', '"') + "}", stored(job(fields)), List.of()))
         .target();
   }
 

@@ -9,6 +9,8 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogFeature;
 import java.util.Objects;
 
@@ -62,12 +64,19 @@ public final class QueueTickets {
     }
   }
 
-  /// Returns whether an execution frees its concurrency key whenever it is delayed, because of
-  /// `key_backoff: release`. This needs no `LogFeature`, because older formats lack that setting.
+  /// Returns whether an execution frees its concurrency key whenever it is delayed.
   public static boolean releasesKey(QueueTicket ticket, ApplyContext context) {
-    return ticket.placement().jobKey() != null
-        && context.queues().settings(ticket.placement().name()).releasesKeys()
+    String key = ticket.placement().jobKey();
+    return key != null
+        && releasesKey(context.queues().settings(ticket.placement().name()), key, context)
         && !Objects.requireNonNull(context.writer().job(ticket.job())).spec().policies().holdsKey();
+  }
+
+  /// Returns [Queue#releasesKey] under the format of the log entry.
+  public static boolean releasesKey(Queue queue, String key, ApplyContext context) {
+    return context.has(LogFeature.EXCLUSIVE_KEYS)
+        ? queue.releasesKey(key)
+        : queue.keyBackoff() == Queue.KeyBackoff.RELEASE;
   }
 
   /// Frees the key of a ticket at the stage `RETRY`, if [#releasesKey] holds for it. An attempt
@@ -85,10 +94,31 @@ public final class QueueTickets {
     context.free(ticket.placement());
   }
 
-  /// Returns whether an execution has a limited concurrency key, and keeps it because of
-  /// `hold_key`.
+  /// Returns whether the executions of a job keep their concurrency key while they are suspended.
+  public static boolean holdsKey(JobSpec spec, ApplyContext context) {
+    Boolean chosen = spec.policies().holdKey();
+    String key = spec.placement().jobKey();
+    return chosen != null
+        ? chosen
+        : key != null
+            && context.has(LogFeature.EXCLUSIVE_KEYS)
+            && context.queues().settings(spec.placement().name()).isExclusive(key);
+  }
+
+  /// Returns whether an execution has a limited concurrency key, and keeps it while it is suspended.
   public static boolean holdsKey(Job job, QueueTicket ticket, ApplyContext context) {
-    return job.spec().policies().holdsKey() && hasLimitedKey(ticket, context);
+    return holdsKey(job.spec(), context) && hasLimitedKey(ticket, context);
+  }
+
+  /// Frees the key of a suspended execution if a change to its job or its queue has ended the rule
+  /// under which it kept the key.
+  public static void releaseHeldKey(Job job, QueueTicket ticket, ApplyContext context) {
+    if (ticket.stage() == Stage.LENDING
+        && context.has(LogFeature.EXCLUSIVE_KEYS)
+        && !holdsKey(job, ticket, context)) {
+      context.putTicket(ticket.at(Stage.SUSPENDED));
+      context.free(ticket.placement());
+    }
   }
 
   /// Returns whether an execution has a concurrency key for which others must wait.

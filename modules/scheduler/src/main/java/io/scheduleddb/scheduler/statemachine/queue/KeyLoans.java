@@ -12,6 +12,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the lenders and borrowers of concurrency keys. [KeyPromoter] moves the keys between them.
 ///
-/// A suspended execution with `hold_key` lends its share of the key to one descendant at a time.
+/// A suspended execution that holds its key lends its share to one descendant at a time.
 /// Its ticket is then `LENT`, and the borrower's counts toward `key_concurrency` instead.
 ///
 /// A descendant that waits for the key has a level ahead of all priorities, and its lender's
@@ -67,7 +68,7 @@ record KeyLoans(Queue queue, ApplyContext context) {
     }
     Job job = context.writer().job(ancestor.job());
     return job != null
-        && job.spec().policies().holdsKey()
+        && QueueTickets.holdsKey(job.spec(), context)
         && waiting.isIn(job.spec().placement())
         && context.entry(job, ancestor.due()) != null;
   }

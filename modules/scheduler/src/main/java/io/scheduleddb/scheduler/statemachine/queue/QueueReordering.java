@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine.queue;
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.TurnStore.Position;
@@ -23,9 +24,9 @@ final class QueueReordering {
   /// How many keys a change reaches immediately, wherever their executions are in the queue.
   private static final int MAX_KEYS = 1_000;
 
-  /// The stages that a change reaches if the executions in a backoff must free their keys.
-  private static final List<Stage> WITH_RETRIES =
-      Stream.concat(Stage.WAITING.stream(), Stream.of(Stage.RETRY)).toList();
+  /// The stages that a change reaches: delayed executions may have to free their keys.
+  private static final List<Stage> STAGES =
+      Stream.concat(Stage.WAITING.stream(), Stream.of(Stage.RETRY, Stage.LENDING)).toList();
 
   private QueueReordering() {}
 
@@ -41,7 +42,7 @@ final class QueueReordering {
             || !before.order().equals(after.order())
             || before.keyConcurrency() != after.keyConcurrency()
             || before.keyBackoff() != after.keyBackoff()
-            || overridden.stream().anyMatch(key -> gainsOrLosesLimit(key, before, after)))
+            || overridden.stream().anyMatch(key -> changesStages(key, before, after, context)))
         && context.has(LogFeature.QUEUE_REORDERING)) {
       context
           .queues()
@@ -78,9 +79,12 @@ final class QueueReordering {
   }
 
   /// Returns whether a key's tickets need other stages, and not only another number of shares.
-  private static boolean gainsOrLosesLimit(String key, Queue before, Queue after) {
+  private static boolean changesStages(
+      String key, Queue before, Queue after, ApplyContext context) {
     return (before.concurrencyOf(key) == 0) != (after.concurrencyOf(key) == 0)
-        || before.takesTurns(key) != after.takesTurns(key);
+        || before.takesTurns(key) != after.takesTurns(key)
+        || (before.isExclusive(key) != after.isExclusive(key)
+            && context.has(LogFeature.EXCLUSIVE_KEYS));
   }
 
   /// Handles the next page, if a change is incomplete.
@@ -96,6 +100,11 @@ final class QueueReordering {
           QueueTickets.releaseKey(ticket, context);
           continue;
         }
+        if (ticket.stage() == Stage.LENDING) {
+          Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
+          QueueTickets.releaseHeldKey(job, ticket, context);
+          continue;
+        }
         QueueTicket placed = promoter.place(ticket);
         if (!placed.equals(ticket) && !isInRound(ticket, placed, context)) {
           context.putTicket(placed);
@@ -105,7 +114,7 @@ final class QueueReordering {
         }
       }
       left -= page.size();
-      Position next = left == 0 ? Position.of(page.getLast()) : nextStage(position, queue);
+      Position next = left == 0 ? Position.of(page.getLast()) : nextStage(position, queue, context);
       position = context.queues().update(name, state -> state.withReordered(next)).reordered();
     }
     keys.forEach(promoter::promote);
@@ -122,9 +131,13 @@ final class QueueReordering {
         && context.queues().settings(ticket.placement().name()).order().fair();
   }
 
-  private static @Nullable Position nextStage(Position position, Queue queue) {
-    List<Stage> stages = queue.releasesKeys() ? WITH_RETRIES : Stage.WAITING;
-    int next = stages.indexOf(position.stage()) + 1;
-    return next > 0 && next < stages.size() ? Position.before(stages.get(next)) : null;
+  private static @Nullable Position nextStage(
+      Position position, Queue queue, ApplyContext context) {
+    Stage last = queue.keyBackoff() == Queue.KeyBackoff.RELEASE ? Stage.RETRY : Stage.KEY;
+    if (position.stage() == last && !context.has(LogFeature.EXCLUSIVE_KEYS)) {
+      return null;
+    }
+    int next = STAGES.indexOf(position.stage()) + 1;
+    return next > 0 && next < STAGES.size() ? Position.before(STAGES.get(next)) : null;
   }
 }

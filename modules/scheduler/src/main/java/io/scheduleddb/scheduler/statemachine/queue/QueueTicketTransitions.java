@@ -27,6 +27,7 @@ import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds executions to queues and removes them.
@@ -170,6 +171,13 @@ public final class QueueTicketTransitions {
           .filter(open -> open.state() != LEASED && open.state() != HELD)
           .forEach(open -> move(open, after, context));
     }
+    if (QueueTickets.holdsKey(before.spec(), context)
+        && !QueueTickets.holdsKey(after.spec(), context)) {
+      context.entries(after).stream()
+          .flatMap(open -> Stream.ofNullable(context.ticket(open)))
+          .toList()
+          .forEach(ticket -> QueueTickets.releaseHeldKey(after, ticket, context));
+    }
     WaitingWork.retarget(before, after, context);
   }
 
@@ -249,7 +257,7 @@ public final class QueueTicketTransitions {
     new QueuePromoter(context).run();
   }
 
-  /// An execution with `hold_key` that a worker has released between two steps isn't overtaken.
+  /// An execution that holds its key and that a worker has released between two steps isn't overtaken.
   /// Neither is the held retry of a one-time job, on which the key's later jobs may depend.
   private static boolean keepsKeyWhileHeld(
       SlotEntry held, QueueTicket ticket, ApplyContext context) {

@@ -70,7 +70,7 @@ final class QueueRows {
         .add("fair", queue.order().fair())
         .add("strict_priority", queue.order().strictPriority())
         .add("key_rate", queue.keyRate(), QueueRows::text)
-        .add("releases_keys", queue.releasesKeys())
+        .add("releases_keys", queue.keyBackoff() == Queue.KeyBackoff.RELEASE)
         .addAll(
             "key_overrides", List.copyOf(queue.keyOverrides().byKey().entrySet()), QueueRows::text)
         .add("keep_completed", queue.keepCompleted())

@@ -43,6 +43,9 @@ final class Conditions {
   private final long placementSeed;
   private final int keys;
 
+  /// Whether handlers have `hold_key: false`, unless their history decides.
+  private final boolean waitsReleaseKeys;
+
   Conditions(long seed) {
     random = new Random(new SplittableRandom(seed).split().nextLong());
     keySettings = new KeySettings(new Random(new SplittableRandom(~seed).split().nextLong()));
@@ -59,6 +62,7 @@ final class Conditions {
     }
     placementSeed = random.nextLong();
     keys = 1 + random.nextInt(3);
+    waitsReleaseKeys = new SplittableRandom(seed).nextBoolean();
   }
 
   boolean has(Condition condition) {
@@ -94,6 +98,11 @@ final class Conditions {
     if (has(Condition.KEYS)) {
       int key = new SplittableRandom(placementSeed + Objects.hashCode(id)).nextInt(keys);
       job.complete(JobSchema.CONCURRENCY_KEY, () -> key == 0 ? "shared" : "k" + key);
+    }
+    if (waitsReleaseKeys
+        && job.get(JobSchema.HANDLER) != null
+        && job.get(JobSchema.CONCURRENCY_KEY) != null) {
+      job.complete(JobSchema.HOLD_KEY, () -> false);
     }
     return job;
   }

@@ -372,6 +372,8 @@ final class JobGenerator {
     job.set(JobSchema.RETRY_JITTER, useDefaults ? null : (Boolean) random.nextBoolean());
     boolean ages = !useDefaults && random.nextInt(4) == 0;
     job.set(JobSchema.MAX_AGE, ages ? Duration.ofSeconds(5) : null);
+    boolean outlastsNext = !useDefaults && job.get(JobSchema.MAX_ATTEMPTS, 0L) != 2;
+    job.set(JobSchema.UNTIL_NEXT_EXECUTION, outlastsNext ? false : null);
     job.set(JobSchema.RETRY_ON, retryOn());
   }
 

@@ -36,9 +36,9 @@ final class KeySettings {
 
   /// Returns a copy of a queue with a new `key_backoff`.
   Queue drawBackoff(Queue queue) {
-    boolean releases = queue.order().fair() && random.nextBoolean();
-    return queue.copy(
-        it -> it.keyBackoff = releases ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD);
+    Queue.KeyBackoff[] all = Queue.KeyBackoff.values();
+    Queue.KeyBackoff drawn = all[random.nextInt(all.length)];
+    return queue.copy(it -> it.keyBackoff = drawn);
   }
 
   private Queue.Rate rate() {

@@ -16,6 +16,7 @@ import io.scheduleddb.testkit.promises.ParentsFollowControls;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,7 +127,7 @@ final class ParentsHistory {
         .set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(5))
         .set(JobSchema.MAX_ATTEMPTS, 3L)
         .set(JobSchema.CONCURRENCY_KEY, random.nextInt(3) == 0 ? null : "key")
-        .set(JobSchema.HOLD_KEY, random.nextInt(3) != 0);
+        .set(JobSchema.HOLD_KEY, Arrays.asList(false, true, null).get(random.nextInt(3)));
   }
 
   private void begin(GrantedLease lease) {

@@ -75,7 +75,7 @@ final class QueueOrderHistory implements SimulationObserver {
         new Queue.Order(fair, random.nextBoolean()),
         rate(random),
         null,
-        Queue.KeyBackoff.HOLD,
+        Queue.KeyBackoff.BY_LIMIT,
         KeyOverrides.NONE);
   }
 

@@ -111,7 +111,7 @@ final class SteadyStateHistory implements SimulationObserver {
                 Queue.Order.OLDEST,
                 null,
                 StorageIsSteady.KEEP,
-                Queue.KeyBackoff.HOLD,
+                Queue.KeyBackoff.BY_LIMIT,
                 KeyOverrides.NONE),
             false));
     submit(

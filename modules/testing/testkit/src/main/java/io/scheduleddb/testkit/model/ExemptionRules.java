@@ -76,7 +76,7 @@ record ExemptionRules(JobHistory history) {
     for (SlotEntry entry : open) {
       if (history.deviations().isTriggered(entry.due())
           && history.recurring()
-          && history.spec().retry().isDefault()) {
+          && history.spec().retry().stopsAtNextExecution()) {
         grant(Exemption.AHEAD_OF_TRIGGER, due -> due.isBefore(entry.due()) && !isRedelivered(due));
       }
       if (usual != Overlap.REPLACE

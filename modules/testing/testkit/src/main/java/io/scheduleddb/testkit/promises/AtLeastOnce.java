@@ -107,7 +107,7 @@ final class AtLeastOnce extends Promise {
   }
 
   private static boolean hadDefaultRetries(Execution execution, JobHistory history) {
-    return history.spec().retry().isDefault() && !execution.attempts().isEmpty();
+    return history.spec().retry().stopsAtNextExecution() && !execution.attempts().isEmpty();
   }
 
   /// Returns whether a trigger, or the new time of a one-time job, has replaced an execution.

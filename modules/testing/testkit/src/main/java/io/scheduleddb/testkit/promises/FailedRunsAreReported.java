@@ -31,7 +31,7 @@ public final class FailedRunsAreReported extends Promise {
     attemptsByRun
         .headMap(attemptsByRun.lastKey())
         .forEach((run, attempts) -> {
-          check(attempts >= RetryPolicy.SHORT.maxAttempts(), "a run gave up early", run);
+          check(attempts >= RetryPolicy.QUICK_ATTEMPTS, "a run gave up early", run);
           check(reportedRuns.contains(run), "a failed run wasn't reported", run);
         });
   }

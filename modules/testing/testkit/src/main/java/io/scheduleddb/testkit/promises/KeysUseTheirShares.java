@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
@@ -16,10 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A limited key gives out no share beyond its own concurrency, and leaves none unused while an
-/// execution waits for nothing else. An execution in a backoff has no share under `key_backoff:
-/// release`, and otherwise keeps the one that it had. No job may have `hold_key`.
+/// execution waits for nothing else. An execution in a backoff has no share if its limit is above one
+/// or `key_backoff` says so, and otherwise keeps the one that it had. No job may have `hold_key: true`.
 final class KeysUseTheirShares extends OrderPromise {
   /// The jobs that had a share in each queue after the last step, unless the queue has changed.
   private final Map<String, Set<Long>> holders = new HashMap<>();
@@ -45,15 +47,20 @@ final class KeysUseTheirShares extends OrderPromise {
             .map(QueueTicket::job)
             .collect(Collectors.toSet());
     Set<Long> before = Objects.requireNonNullElse(holders.put(queue.name(), current), current);
-    if (queue.releasesKeys()) {
-      current.forEach(job ->
-          check(!isInBackoff(job, keyed, model.now, store), "a backoff holds its key", job, keyed));
-    } else {
-      before.forEach(job ->
-          check(
-              current.contains(job) || store.entries(job).stream().allMatch(SlotEntry::isFirst),
-              "a retry has lost its key",
-              job));
+    for (long job : current) {
+      check(
+          !releases(queue, store.job(job)) || !isInBackoff(job, keyed, model.now, store),
+          "a backoff holds its key",
+          job,
+          keyed);
+    }
+    for (long job : before) {
+      check(
+          current.contains(job)
+              || store.entries(job).stream().allMatch(SlotEntry::isFirst)
+              || releases(queue, store.job(job)),
+          "a retry has lost its key",
+          job);
     }
     keyed.stream()
         .collect(
@@ -62,6 +69,12 @@ final class KeysUseTheirShares extends OrderPromise {
                 TreeMap::new,
                 Collectors.toList()))
         .forEach((key, tickets) -> checkKey(queue, key, tickets, before, store));
+  }
+
+  private static boolean releases(Queue queue, @Nullable Job job) {
+    int limit = queue.concurrencyOf(Objects.requireNonNull(job).spec().placement().key());
+    return queue.keyBackoff() == Queue.KeyBackoff.RELEASE
+        || (queue.keyBackoff() == Queue.KeyBackoff.BY_LIMIT && limit > 1);
   }
 
   /// A rate limited execution returns to its queue a millisecond later, which is no backoff.
@@ -83,7 +96,7 @@ final class KeysUseTheirShares extends OrderPromise {
         tickets);
     QueueTicket any = tickets.getFirst();
     boolean waitsForMore =
-        (queue.ordersKeys() && tickets.stream().anyMatch(it -> it.stage() == Stage.AHEAD))
+        (queue.ordersKey(key) && tickets.stream().anyMatch(it -> it.stage() == Stage.AHEAD))
             || (queue.takesTurns(key) && tickets.stream().anyMatch(QueueTicket::isPromoted))
             || store.queues().standing(any.placement(), any.job(), any.due()).keyLimit() != null;
     check(

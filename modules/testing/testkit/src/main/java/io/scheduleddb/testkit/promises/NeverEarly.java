@@ -50,9 +50,12 @@ final class NeverEarly extends Promise {
     for (int i = 1; i < history.attempts().failures(record); i++) {
       delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));
     }
-    boolean halved = policy.isDefault() && !history.recurring();
+    // A backoff is shortened to fit before a deadline or the next execution.
+    boolean mayBeShortened =
+        (policy.stopsAtNextExecution() && history.recurring())
+            || (policy.hasDefaultBackoffs() && policy.maxAge() != null);
     Duration capped = shorter(delay, policy.maxBackoff());
-    Duration backoff = halved ? capped.dividedBy(2) : policy.jitter() ? Duration.ZERO : capped;
+    Duration backoff = mayBeShortened ? Duration.ZERO : capped.dividedBy(policy.jitter() ? 2 : 1);
     Duration retryAfter = record.attempt().result().retryAfter();
     Duration requested = retryAfter == null ? Duration.ZERO : shorter(retryAfter, MAX_RETRY_AFTER);
     return backoff.compareTo(requested) > 0 ? backoff : requested;

@@ -4,7 +4,6 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.dependency.JobGraph.Step;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.testkit.model.LeaseModel;
 import java.time.Instant;
 
@@ -48,7 +47,7 @@ final class PrioritiesAreStrict extends OrderPromise {
   private static boolean followsUnqueued(QueueTicket waiting, Step step) {
     String key = waiting.placement().jobKey();
     return key != null
-        && !step.queue().releasesKeys()
+        && !step.queue().releasesKey(key)
         && step.tickets().stream()
             .anyMatch(other ->
                 other.stage() == QueueTicket.Stage.AHEAD

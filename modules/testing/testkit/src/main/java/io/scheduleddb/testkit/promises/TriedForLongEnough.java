@@ -24,14 +24,11 @@ import java.util.Objects;
 
 /// An execution fails permanently only when its retry policy allows no more attempts: it has
 /// reached the maximum number of attempts or the maximum age, or its result isn't retryable. Under
-/// the default policy, a recurring job may also give up after [#QUICK] attempts or when its next
+/// `until_next_execution`, a recurring job may also give up after [#QUICK] attempts or when its next
 /// execution is near, and its retries never delay the next execution.
 final class TriedForLongEnough extends Promise {
   /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
-
-  /// The maximum backoff between the [#QUICK] attempts, unless `Retry-After` is longer.
-  private static final Duration LONGEST_QUICK = Duration.ofSeconds(8);
 
   /// The next due time that each job last advanced to, unless a later command may have changed it.
   private final Map<JobHistory, Instant> advancedTo = new HashMap<>();
@@ -75,33 +72,33 @@ final class TriedForLongEnough extends Promise {
     Result result = record.attempt().result();
     JobSpec spec = history.specOf(record.attempt());
     RetryPolicy policy = spec.retry();
-    boolean renewsToken =
-        result.httpStatus() == 401
-            && spec.target().proof().oauth() != null
+    // No history lasts as long as the hour for which a 404 is retried.
+    boolean isTransient =
+        (result.httpStatus() == 404
+                || (result.httpStatus() == 401 && spec.target().proof().oauth() != null))
             && policy.on().causes().contains(RetryOn.USUAL);
     boolean isFinal =
-        !(renewsToken
+        !(isTransient
                 || policy
                     .on()
                     .includes(Objects.requireNonNull(result.errorType()), result.httpStatus()))
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();
-    boolean mayEndEarly = policy.isDefault() && history.recurring();
+    boolean mayEndEarly = policy.stopsAtNextExecution() && history.recurring();
     return isFinal
         || failures >= policy.maxAttempts()
         || policy.maxAttempts() == 1
         || policy.maxAge() != null
         || (mayEndEarly
             && (made >= QUICK
-                || isNear(result, history)
+                || isNear(result, policy.backoff(failures), history)
                 || history.exemptions().covers(record.entry().due(), Exemption.SCHEDULE_CHANGED)));
   }
 
-  private static boolean isNear(Result result, JobHistory history) {
+  private static boolean isNear(Result result, Duration backoff, JobHistory history) {
     Duration retryAfter = result.retryAfter();
-    Duration delay =
-        retryAfter == null || retryAfter.compareTo(LONGEST_QUICK) < 0 ? LONGEST_QUICK : retryAfter;
+    Duration delay = retryAfter == null || retryAfter.compareTo(backoff) < 0 ? backoff : retryAfter;
     Instant next = history.dues().after(result.endedAt().minus(history.jitterOffset()));
     return next != null && !next.plus(history.jitterOffset()).isAfter(result.endedAt().plus(delay));
   }
@@ -125,7 +122,7 @@ final class TriedForLongEnough extends Promise {
       return false;
     }
     Instant next = due.plus(history.jitterOffset());
-    return history.specOf(record.attempt()).retry().isDefault()
+    return history.specOf(record.attempt()).retry().stopsAtNextExecution()
         && history.recurring()
         && !history
             .exemptions()

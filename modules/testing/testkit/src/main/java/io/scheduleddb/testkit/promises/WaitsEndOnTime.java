@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// A sleep never ends early, except on request. A wait for children ends exactly when the last one
 /// has ended or the deadline has passed, with the counts of that moment. Each open wait has a
 /// timer, whatever its execution does. A suspension lasts exactly until a wait or its snooze ends,
-/// and only a snooze holds a concurrency key.
+/// and keeps an exclusive concurrency key. Only a snooze keeps any other.
 final class WaitsEndOnTime extends Promise {
   /// A wait that has begun.
   ///
@@ -263,8 +264,16 @@ final class WaitsEndOnTime extends Promise {
         !lease.phase().isOpen()
             && (ticket == null
                 || !ticket.stage().hasKey()
+                || isExclusive(ticket)
                 || (snoozeEnd != null && !releasesKey(ticket))),
         "a suspended execution holds capacity",
+        suspension);
+    check(
+        ticket == null
+            || !justSuspended.contains(seen)
+            || !isExclusive(ticket)
+            || QueueTicket.Stage.LENDERS.contains(ticket.stage()),
+        "a suspended execution has released an exclusive key",
         suspension);
     if (held.contains(seen)) {
       return false;
@@ -317,7 +326,20 @@ final class WaitsEndOnTime extends Promise {
   }
 
   private boolean releasesKey(QueueTicket ticket) {
-    Queue queue = store.queues().queue(ticket.placement().name());
-    return queue != null && queue.releasesKeys();
+    return queueOf(ticket).releasesKey(ticket.placement().jobKey());
+  }
+
+  private boolean isExclusive(QueueTicket ticket) {
+    String key = ticket.placement().jobKey();
+    Job job = Objects.requireNonNull(store.job(ticket.job()));
+    return key != null
+        && queueOf(ticket).concurrencyOf(key) == 1
+        && queueOf(ticket).keyBackoff() != Queue.KeyBackoff.RELEASE
+        && job.spec().policies().holdKey() == null;
+  }
+
+  private Queue queueOf(QueueTicket ticket) {
+    String name = ticket.placement().name();
+    return Objects.requireNonNullElse(store.queues().queue(name), Queue.unlimited(name));
   }
 }

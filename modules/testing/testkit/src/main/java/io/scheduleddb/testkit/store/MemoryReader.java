@@ -264,6 +264,11 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public long upgradedThrough() {
+    return store.committed(tables -> tables.jobUpgrade.getOrDefault(Tables.ONLY, 0L));
+  }
+
+  @Override
   public DeliveryState deliveryState() {
     return store.committed(Tables::deliveryState);
   }

@@ -139,6 +139,16 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public long upgradedThrough() {
+    return tables().jobUpgrade.getOrDefault(Tables.ONLY, 0L);
+  }
+
+  @Override
+  public void setUpgradedThrough(long job) {
+    set(tables().jobUpgrade, Tables.ONLY, job);
+  }
+
+  @Override
   public DeliveryState deliveryState() {
     return tables().deliveryState();
   }

@@ -103,6 +103,7 @@ final class Tables {
   final NavigableMap<String, Long> pastSpecStart = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
+  final NavigableMap<String, Long> jobUpgrade = new TreeMap<>();
   final NavigableMap<String, WriteBudget> writeBudget = new TreeMap<>();
   final NavigableMap<String, StorageHold> storageHold = new TreeMap<>();
   final NavigableMap<Long, String> jobZoneData = new TreeMap<>();
@@ -217,6 +218,7 @@ final class Tables {
         pastSpecStart,
         zoneData,
         deliveryState,
+        jobUpgrade,
         writeBudget,
         storageHold,
         jobZoneData);

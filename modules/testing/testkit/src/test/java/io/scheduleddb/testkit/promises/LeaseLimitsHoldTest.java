@@ -106,7 +106,7 @@ class LeaseLimitsHoldTest {
             new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE),
             new Target.Http(
                 "http://receiver.test/", "POST", List.of(), null, Target.Body.ENVELOPE, CALL_TIME),
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             JobMetadata.NONE,
             null,
             JobExclusions.NOTHING,

@@ -205,7 +205,7 @@ class NeitherSkippedNorDoubledTest {
             new Bounds(null, null, 1),
             new Policies(misfire, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             TARGET,
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             JobMetadata.NONE,
             null,
             JobExclusions.NOTHING,

@@ -67,7 +67,7 @@ class OverlapsByPolicyOnlyTest {
             Bounds.NONE,
             new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             TARGET,
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             new TreeMap<>(),
             null);
     history.store(

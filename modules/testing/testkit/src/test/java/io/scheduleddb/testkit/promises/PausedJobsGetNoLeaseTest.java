@@ -142,7 +142,7 @@ class PausedJobsGetNoLeaseTest {
             Bounds.NONE,
             new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
             target,
-            RetryPolicy.SHORT,
+            RetryPolicy.FORMER_SHORT,
             new TreeMap<>(),
             null);
     return new Job(

@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
-import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -19,7 +19,6 @@ import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
 import io.scheduleddb.web.job.MaskedPatchCheck;
-import io.scheduleddb.web.job.PolicyPatch;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.ObjectReader;
 import java.util.List;
@@ -54,15 +53,11 @@ public final class JobReplaceEndpoints {
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
-    JobDraft kept =
-        PolicyPatch.editsDefaultRetry(draft) && stopsRetrying(id, scheduling)
-            ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
-            : draft;
-    review.check(kept);
+    review.check(draft);
     IdempotencyKey key = exchange.key(body);
     if (exchange.query().bool("dry_run")) {
       JobService.Preview preview =
-          scheduling.previewReplacement(kept, key, expected, JobWriteEndpoints.PREVIEWED);
+          scheduling.previewReplacement(draft, key, expected, JobWriteEndpoints.PREVIEWED);
       Job current = find(id, scheduling, Consistency.LOCAL);
       if (current != null) {
         review.previewedReplacement(current, preview);
@@ -78,17 +73,11 @@ public final class JobReplaceEndpoints {
                   : JobWarnings.ofIgnoredPause(body, current));
     }
     review.replacing(id);
-    Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(kept, key, expected));
+    Reply.Stored stored = once(scheduling, key, () -> scheduling.replace(draft, key, expected));
     review.replaced(stored, scheduling);
     return review
         .warned(JobWriteEndpoints.stored(scheduling, stored))
         .warning(JobWarnings.ofIgnoredPause(body, stored.job()));
-  }
-
-  /// Returns whether the job exists, and its retries stop at its next execution.
-  private static boolean stopsRetrying(JobId id, JobService jobs) {
-    Job job = find(id, jobs, Consistency.LINEARIZABLE);
-    return job != null && job.spec().retry().stopsAtNextExecution();
   }
 
   static @Nullable Job find(JobId id, JobService jobs, Consistency consistency) {
@@ -171,11 +160,10 @@ public final class JobReplaceEndpoints {
       }
       String changes = patch.apply(job);
       JobDraft draft = patchedDraft(exchange, job, changes);
-      JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
-      check.accept(job, kept);
+      check.accept(job, draft);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
-        return scheduling.replace(kept, key, unchanged);
+        return scheduling.replace(draft, key, unchanged);
       } catch (ProblemException refusal) {
         boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
@@ -191,14 +179,15 @@ public final class JobReplaceEndpoints {
     JobService scheduling = exchange.unmaskedJobs();
     Job job = scheduling.job(id, Consistency.LOCAL);
     String changes = patch.apply(job);
-    JobDraft kept =
-        PolicyPatch.keepRetryRule(patchedDraft(exchange, job, changes), changes, job.spec());
-    check.accept(job, kept);
-    var _ = scheduling.previewReplacement(kept, Precondition.none(), 1);
+    JobDraft draft = patchedDraft(exchange, job, changes);
+    check.accept(job, draft);
+    var _ = scheduling.previewReplacement(draft, Precondition.none(), 1);
   }
 
   private static JobDraft patchedDraft(ApiRequest exchange, Job job, String changes) {
-    JobDraft draft = draft(JobPatch.apply(changes, job.spec()), job.id(), JobFields.READER);
+    List<JobField<?>> derived = exchange.unmaskedJobs().derivedRetryFields(job.spec());
+    String patched = JobPatch.apply(changes, job.spec(), derived);
+    JobDraft draft = draft(patched, job.id(), JobFields.READER);
     if (!exchange.rights().seesHeaders()) {
       MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
     }
