@@ -33,7 +33,7 @@ class RepeatedHourTest {
       boolean isPeriodic = random.nextBoolean();
       int step = random.nextInt(1, 4);
       int hour = (change.getDateTimeAfter().getHour() + random.nextInt(2)) % 24;
-      String hours = isPeriodic ? (random.nextBoolean() ? "*/" : "0/") + step : "" + hour;
+      String hours = isPeriodic ? periodic(step, random) : "" + hour;
       String expression =
           switch (dialect) {
             case UNIX -> "*/15 " + hours + " * * *";
@@ -57,6 +57,14 @@ class RepeatedHourTest {
           ScheduleCalculator.next(ScheduleSamples.of(cron), start, expected.size()),
           expression + " in " + zone + " at " + change);
     }
+  }
+
+  private static String periodic(int step, Random random) {
+    List<String> spellings = new ArrayList<>(List.of("*/" + step, "0/" + step, "0-23/" + step));
+    if (step == 1) {
+      spellings.addAll(List.of("0-23", "12-23,0-11"));
+    }
+    return spellings.get(random.nextInt(spellings.size()));
   }
 
   private static ZoneOffsetTransition overlap(ZoneId zone, int year) {

@@ -14,6 +14,7 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.PauseService;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,6 +196,37 @@ class HeldTimesTest {
     assertEquals(List.of(), job.work());
     assertEquals(Map.of(), job.missed());
     assertEquals(0, job.backfill(night(1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,1,false", "1,1,false", "0,2,false", "1,2,false", "0,1,true", "1,1,true"})
+  void aTimeThatATriggerReplacedIsNotReportedIfALaterOneFollows(
+      int pausedAfter, int triggeredAfter, boolean isEdited) {
+    job.put();
+    job.waitThrough(pausedAfter);
+    job.pause(null);
+    job.waitThrough(triggeredAfter);
+    Instant triggered = job.trigger(null);
+    assertEquals(List.of(triggered), job.work());
+    job.waitThrough(triggeredAfter + 1);
+    if (isEdited) {
+      job.set(JobSchema.CRON_EXPRESSION, "0 2 * 1-12 *").put();
+    }
+    job.resume(null);
+    assertEquals(List.of(night(triggeredAfter + 1)), job.work());
+    assertEquals(triggeredAfter == 1 ? Map.of() : Map.of(night(1), 1), job.missed());
+    assertEquals(0, job.backfill(night(triggeredAfter)));
+  }
+
+  @Test
+  void triggersThatWaitForTheirTurnAreNotOverdueEntries() {
+    job.put();
+    job.trigger("first");
+    job.take();
+    job.trigger("second");
+    job.trigger("third");
+    simulation.advance(Duration.ofSeconds(25));
+    assertEquals(0, simulation.ask(JobService::backlog).overdue());
   }
 
   @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A one-time job has one pending execution, whatever is requested while it waits for a retry.
+/// A one-time job has one pending execution, regardless of the requests during its backoff.
 class PendingExecutionTest {
   @TempDir Path directory;
   private Simulation simulation;

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Switching a schedule off and on.
 class RestartTest {
@@ -105,6 +107,19 @@ class RestartTest {
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.CANCELLED, Outcome.COMPLETED, Outcome.COMPLETED),
         simulation.outcomes("report"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"61, 62, 60", "50, 62, 60", "50, 122, 120"})
+  void aTimeIsKeptUntilItsJitterHasPassed(int off, int on, long first) {
+    put(everyMinute("report").set(JobSchema.JITTER, Duration.ofSeconds(50)));
+    assertTrue(simulation.job("report").spec().offset().toSeconds() > 3);
+    advanceTo(off);
+    cancel("report");
+    advanceTo(on);
+    restart("report");
+    advanceTo((int) first + 115);
+    assertEquals(List.of(first, first + 60), calls("report"));
   }
 
   @Test

@@ -259,6 +259,11 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   }
 
   @Override
+  public List<Instant> completedAfter(long job, Instant after, int limit) {
+    return store.ask(session -> new HistoryTable(session).completedAfter(job, after, limit));
+  }
+
+  @Override
   public @Nullable Outcome outcome(long job, Instant due) {
     return store.<@Nullable Outcome>ask(session -> new HistoryTable(session).outcome(job, due));
   }
@@ -348,6 +353,11 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   @Override
   public long entries(long from, long to, int limit) {
     return store.ask(session -> new SlotTable(session).count(from, to, limit));
+  }
+
+  @Override
+  public long startableEntries(long from, long to, int limit) {
+    return store.ask(session -> new SlotTable(session).countStartable(from, to, limit));
   }
 
   @Override

@@ -515,6 +515,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public List<Instant> completedAfter(long job, Instant after, int limit) {
+    return history.completedAfter(job, after, limit);
+  }
+
+  @Override
   public @Nullable Outcome outcome(long job, Instant due) {
     return history.outcome(job, due);
   }

@@ -35,7 +35,7 @@ function editor(payload, hint, readonly = false) {
 const reasonOf = scheduledAt => `corrects the execution of ${new Date(scheduledAt).toISOString()}`;
 
 /**
- * Looks among a job's latest executions for one that has run in the place of another.
+ * Looks among a job's latest executions for one that has run instead of another.
  * @param {Api.Job} job
  * @param {string} scheduledAt
  * @returns {Promise<string|undefined>} a warning if there is one

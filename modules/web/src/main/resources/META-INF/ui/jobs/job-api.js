@@ -60,7 +60,7 @@ export async function loadJob(id, namespace) {
  * @param {string} json the complete job
  * @param {string} [id] the job that it would replace
  * @returns {Promise<{job: Fields, next: string[], reason?: string, retries?: string, warnings: string[]}>} `job` is in
- *   its stored form, and `reason` says why an earlier time is left out
+ *   its stored form, and `reason` explains why an earlier time is left out
  */
 export async function previewJob(json, id) {
   const response = await exchange(id ? 'PUT' : 'POST', `${id ? jobPath(id) : '/jobs'}?dry_run=true`, json);

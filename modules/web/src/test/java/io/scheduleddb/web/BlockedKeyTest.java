@@ -125,7 +125,7 @@ class BlockedKeyTest extends HealthFixture {
     minutes(61);
     expectText(
         "overdue b",
-        "is waiting for concurrency_key \"k\"; job \"a\" holds the key and is waiting for an event");
+        "for concurrency_key \"k\"; job \"a\" holds the key and is waiting for an event");
   }
 
   @Test

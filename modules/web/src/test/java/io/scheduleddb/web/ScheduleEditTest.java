@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An edit leaves a job with one run in the current period. Today is Friday, 2026-01-02, at 03:04
 /// UTC, and January 31 is a Saturday.
@@ -190,6 +191,67 @@ final class ScheduleEditTest {
 
     patch(cron("0 6 15 * *"));
     assertEquals("01-15T06", runsUntil("01-20T00"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 6 15 */3 *, 01-12T00, 0 6 10 * *, 1",
+    "0 6 15 3/3 *, 01-12T00, 0 6 10 * *, 0",
+    "0 6 15 * *, 01-12T00, 0 6 10 */3 *, 1",
+    "0 6 15 * *, 01-12T00, 0 6 10 3/3 *, 0",
+    "0 6 15 * *, 02-12T00, 0 6 10 */3 *, 0",
+    "0 9 * * FRI, 01-09T08, 0 6 * * *, 1",
+    "0 9 * * *, 01-09T08, 0 6 1 * *, 0"
+  })
+  void aNewPeriodThatLosesTheOldScheduleTimeAndHasNoRunIsReported(
+      String before, String editedAt, String after, int reports) {
+    server.create("a", cron(before) + ",'on_failure':{'url':'https://example.com/alert'}");
+    advanceTo(editedAt);
+    assertEquals(reports, patch(cron(after)).headers().allValues("Warning").size());
+    server.scheduler.advance(Duration.ofMinutes(1));
+    assertEquals(
+        reports,
+        server.scheduler.receiver.calls.stream().filter(it -> it.job().isNotification()).count());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'cron_expression':'0 7,19 * * *'",
+        "'cron_expression':'0 7,19 * * *','start_date':'2026-01-01T00:00:00Z'",
+        "'cron_expression':'0 5,17 * * *'",
+        "'cron_expression':'0 6,19 * * *'",
+        "'time_zone':'Europe/Berlin'"
+      })
+  void aBackfillRefusesTimesThatAScheduleWithoutPeriodsMayHaveDone(String edit) {
+    server.create("a", cron("0 6,18 * * *"));
+    advanceTo("01-03T00");
+    patch(edit);
+    String runs = runsUntil("01-04T00");
+    String range = "{'from':'2026-01-02T00:00:00Z','to':'2026-01-03T23:00:00Z'";
+    assertHas(
+        "under its earlier schedule; set from to 2026-01-03T0",
+        server.admin.expect(409, "POST", "/jobs/a/backfill", range + "}").body());
+    assertEquals(runs, runsUntil("01-04T01"));
+    server.post(202, "/jobs/a/backfill", range + ",'include_completed':true}");
+  }
+
+  @Test
+  void aBackfillRunsTheTimesAfterTheLastSuccessOfTheEarlierSchedule() {
+    server.create("a", cron("0 6,18 * * *"));
+    advanceTo("01-02T12");
+    server.post(200, "/jobs/a/pause", "{'misfire_policy':'skip'}");
+    advanceTo("01-03T12");
+    patch(cron("0 7,19 * * *"));
+    server.post(200, "/jobs/a/resume", "");
+    String range = "{'from':'2026-01-%s:00:00Z','to':'2026-01-03T12:00:00Z'}";
+    assertHas(
+        "set from to 2026-01-02T19:00:00Z",
+        server.admin.expect(409, "POST", "/jobs/a/backfill", range.formatted("02T00")).body());
+    server.post(202, "/jobs/a/backfill", range.formatted("03T00"));
+    advanceTo("01-03T13");
+    server.post(202, "/jobs/a/backfill", range.formatted("02T19"));
+    assertEquals("01-02T06 01-03T07 01-02T19", runsUntil("01-03T14"));
   }
 
   @Test

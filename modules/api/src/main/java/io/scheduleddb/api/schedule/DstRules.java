@@ -17,8 +17,8 @@ public record DstRules(Gap gap, Overlap overlap) {
   /// How to handle local times that occur twice because the clock moves back.
   public enum Overlap {
     /// The job doesn't specify a rule. This means [#TWICE] for a cron expression whose hour field
-    /// begins with `*` or `0/`, because such a job is meant to run around the clock. For other
-    /// schedules it means [#ONCE].
+    /// covers every hour or begins with `*`, `0/` or `0-23/`, because such a job is meant to run
+    /// around the clock. For other schedules it means [#ONCE].
     UNSPECIFIED,
     /// Run only the first time.
     ONCE,

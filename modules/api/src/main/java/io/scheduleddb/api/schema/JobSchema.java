@@ -273,7 +273,8 @@ public final class JobSchema {
           """
           Whether a cron expression or calendar interval runs once (the first time) or twice for a
           local time that a daylight saving time transition repeats. The default is `once`, or
-          `twice` for a cron expression whose hour field begins with `*` or `0/`\
+          `twice` for a cron expression whose hour field covers every hour, or begins with `*`,
+          `0/` or `0-23/`\
           """);
 
   public static final JobField<Instant> START_DATE =

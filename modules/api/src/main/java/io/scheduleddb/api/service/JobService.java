@@ -257,7 +257,8 @@ public interface JobService {
   ///
   /// @param current the entries in the current slot
   /// @param next the entries in the next slot
-  /// @param overdue the entries in all earlier slots, except those counted in `held`
+  /// @param overdue the entries in all earlier slots, except those counted in `held`, and those
+  ///   that wait for an earlier execution of their job, as triggers do
   /// @param held the entries in earlier slots that are, or were, delayed by a delivery pause
   record Backlog(long current, long next, long overdue, long held) {
     /// The cap for each count.

@@ -47,7 +47,7 @@ public interface PauseService {
   /// Throws the refusal that [#resume] would get for a job that the caller may read.
   void previewResume(Job job);
 
-  /// What becomes of the scheduled times that a pause holds.
+  /// How many of the scheduled times that a pause holds will run, and how many are dropped.
   ///
   /// @param running how many run at the resume
   record Forecast(int running, int dropped) {

@@ -93,6 +93,10 @@ public interface JobStore extends AutoCloseable {
     /// Returns the outcome of an execution, or null if it has none yet.
     @Nullable Outcome outcome(long job, Instant due);
 
+    /// Returns the scheduled times of the successes among a job's first `limit` finished executions
+    /// after `after`, in order.
+    List<Instant> completedAfter(long job, Instant after, int limit);
+
     /// Returns the recorded attempts of an execution, in order.
     default List<Attempt> attempts(long job, Instant due) {
       return lastAttempts(job, due, Integer.MAX_VALUE);
@@ -429,6 +433,10 @@ public interface JobStore extends AutoCloseable {
 
     /// Counts the entries in the slots from `from` to `to` (both inclusive), up to `limit`.
     long entries(long from, long to, int limit);
+
+    /// Like [#entries(long, long, int)], but omits those that must wait for an earlier execution of
+    /// their job, as triggers do. They count toward `limit`.
+    long startableEntries(long from, long to, int limit);
 
     /// Returns the store's size on disk.
     Size size();

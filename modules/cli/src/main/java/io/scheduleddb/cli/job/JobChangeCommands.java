@@ -285,7 +285,7 @@ public final class JobChangeCommands {
     }
   }
 
-  /// Describes what becomes of the scheduled times of a pause.
+  /// Describes how many scheduled times of a pause run, and how many are dropped.
   private static List<String> describeTimes(long catchUp, long dropped, boolean dryRun) {
     List<String> lines = new ArrayList<>();
     if (catchUp > 0) {

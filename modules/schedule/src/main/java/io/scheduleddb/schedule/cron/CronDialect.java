@@ -44,9 +44,13 @@ public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
   }
 
   /// Returns whether an hour field runs around the clock, as in Debian's cron(8), instead of at
-  /// fixed hours. `0/2` is the usual spelling of `*/2` in Quartz.
-  static boolean isPeriodic(String hours) {
-    return hours.startsWith("*") || hours.startsWith("0/");
+  /// fixed hours. `0/2` and `0-23/2` are other spellings of `*/2`, and any list of all hours is one
+  /// of `*`.
+  static boolean isPeriodic(CronField field, String hours) {
+    return hours.startsWith("*")
+        || hours.startsWith("0/")
+        || hours.startsWith("0-23/")
+        || CronWriter.HOURS.isAll(field.bits(hours));
   }
 
   /// Parses a field in which `?` is not allowed.

@@ -58,7 +58,7 @@ enum QuartzCron implements CronDialect {
         days(fields.get(3), fields.get(5)),
         CronDialect.parseWithoutQuestionMark(MONTH, fields.get(4)),
         fields.size() < 7 ? null : years(fields.get(6)),
-        CronDialect.isPeriodic(fields.get(2)));
+        CronDialect.isPeriodic(HOUR, fields.get(2)));
   }
 
   private static CronDays days(String ofMonth, String ofWeek) {

@@ -68,7 +68,7 @@ enum SpringCron implements CronDialect {
             false),
         CronDialect.parseWithoutQuestionMark(CronField.MONTH, fields.get(4)),
         null,
-        CronDialect.isPeriodic(fields.get(2)));
+        CronDialect.isPeriodic(CronField.HOUR, fields.get(2)));
   }
 
   private static String star(CronField field, String list) {

@@ -56,7 +56,7 @@ enum UnixCron implements CronDialect {
         new CronDays(DAYS.ofMonth(fields.get(2)), DAYS.ofWeek(fields.get(4)), either),
         CronField.MONTH.bits(fields.get(3)),
         null,
-        CronDialect.isPeriodic(fields.get(1)));
+        CronDialect.isPeriodic(CronField.HOUR, fields.get(1)));
   }
 
   private static boolean startsWild(String field) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Any number of jobs can wait for one key, so the first holder reports it. The first waiter does
 /// too, unless its destination gets the holder's report. A key with a moving backlog is never
-/// blocked for long, because the time begins anew with each holder.
+/// blocked for long, because the hour restarts with each holder.
 final class BlockedKeyRules {
   private BlockedKeyRules() {}
 

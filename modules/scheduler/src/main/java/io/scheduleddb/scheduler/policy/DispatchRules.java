@@ -27,8 +27,11 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -390,13 +393,13 @@ public final class DispatchRules {
             : scheduled && !isTakenUp && MisfireRules.isBacklog(late)
                 ? misfires.evaluate(entry, job, nominal, outageEnd)
                 : new DispatchDecision.Deliver();
-    if (decision instanceof DispatchDecision.Skip) {
-      return decision;
+    if (decision instanceof DispatchDecision.Skip skip) {
+      return StoredReason.of(skip.reason()).isPause() ? untilReplacedTime(entry, job, skip) : skip;
     }
     if (scheduled
         && job.wasPausedAt(entry.due())
         && job.pausePolicy() == Misfire.FIRE_LAST
-        && log.has(LogFeature.PAUSES_FOLLOW_JOB)
+        && triggersReplaceTimes()
         && PauseRules.standIn(job, entry.due(), reader) != null
         && !wasTried(entry, job)) {
       return DispatchDecision.Skip.one(
@@ -406,6 +409,28 @@ public final class DispatchRules {
     }
     DispatchDecision overlap = overlap(entry, job, now);
     return overlap instanceof DispatchDecision.Deliver ? decision : overlap;
+  }
+
+  private boolean triggersReplaceTimes() {
+    return log.has(LogFeature.PAUSES_FOLLOW_JOB);
+  }
+
+  /// Splits the times that a pause drops, so that one that a trigger replaced gets that reason.
+  private DispatchDecision untilReplacedTime(SlotEntry entry, Job job, DispatchDecision.Skip skip) {
+    List<Instant> times = new ArrayList<>(List.of(entry.due()));
+    times.addAll(skip.others());
+    times.addAll(Stream.ofNullable(skip.nextDue()).toList());
+    Set<Instant> replaced =
+        triggersReplaceTimes() ? PauseRules.replacedByTriggers(job, times, reader) : Set.of();
+    if (replaced.isEmpty()) {
+      return skip;
+    }
+    int index = times.indexOf(Collections.min(replaced));
+    return index == 0
+        ? DispatchDecision.Skip.one(
+            Outcome.MISSED, StoredReason.TRIGGERED_INSTEAD.text(), times.get(1))
+        : new DispatchDecision.Skip(
+            times.subList(1, index), skip.outcome(), skip.reason(), times.get(index));
   }
 
   /// Returns whether `misfire_policy: skip` applies to a time that its queue's pause holds. In the

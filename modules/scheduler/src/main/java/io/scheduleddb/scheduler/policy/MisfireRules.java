@@ -97,7 +97,7 @@ public record MisfireRules(DueTimes dueTimes) {
   }
 
   /// Returns the reason of the times that the policy of a recurring job's pause drops. Only those
-  /// that nobody has asked to drop are reported.
+  /// that no user has asked to drop are reported.
   public static StoredReason pauseReason(Job job) {
     Pause pause = job.pause();
     return pause != null && pause.followsJob() && job.pausePolicy() != Misfire.SKIP

@@ -6,10 +6,16 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Decides what a pause means for an execution that has a start time.
@@ -19,7 +25,7 @@ public final class PauseRules {
 
   private PauseRules() {}
 
-  /// Returns whether a trigger [stands in][#standIn] for the time `due`, or will if it succeeds.
+  /// Returns whether a trigger [replaces][#standIn] the time `due`, or will if it succeeds.
   public static boolean expectsStandIn(Job job, Instant due, JobStore.Reader reader) {
     return standIn(job, due, reader) != null
         || (job.spec().schedule().recurring()
@@ -40,6 +46,21 @@ public final class PauseRules {
         .filter(each -> isPlainTrigger(job, each, reader.notes()))
         .findFirst()
         .orElse(null);
+  }
+
+  /// Returns those of a job's consecutive held times that a successful trigger has replaced,
+  /// although a later time followed. Each trigger replaces the last time before it.
+  ///
+  /// @param times includes the time after the last held one
+  public static Set<Instant> replacedByTriggers(Job job, List<Instant> times, JobStore.View store) {
+    if (times.size() < 2 || job.pausePolicy() != Misfire.FIRE_LAST) {
+      return Set.of();
+    }
+    NavigableSet<Instant> sorted = new TreeSet<>(times);
+    return store.completedAfter(job.number(), sorted.first(), MAX_EXAMINED).stream()
+        .filter(due -> due.isBefore(sorted.last()) && isPlainTrigger(job, due, store.notes()))
+        .map(sorted::lower)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isPlainTrigger(Job job, Instant due, NoteStore.Reader notes) {

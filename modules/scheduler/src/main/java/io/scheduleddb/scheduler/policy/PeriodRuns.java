@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -20,12 +21,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the periods for which a stored job has run. An execution that is open, overdue or held by
-/// a pause counts if it is going to start. A trigger counts only if it stood in for a held time.
+/// a pause counts if it is going to start. A trigger counts only if it replaced a held time.
 public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
   private static final int PAGE = 4;
 
@@ -138,6 +140,51 @@ public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
     return edit.at().isBefore(all.startOf(cadence.start(date)))
         ? oldest
         : all.startOf(cadence.end(date));
+  }
+
+  /// Returns the last time of a schedule without periods whose work an earlier schedule may have
+  /// done, or null. Nothing relates the times of the two, so a run before the edit may cover
+  /// any earlier time of the new schedule, and the next one.
+  ///
+  /// @param oldest the time from which the history is complete. An older edit is ignored
+  public @Nullable Instant lastAmbiguousTime(Instant oldest) {
+    ScheduleEdit edit = job.spec().edit();
+    JobSpec unedited = job.spec().withEdit(null);
+    if (edit == null
+        || edit.at().isBefore(oldest)
+        || new SchedulePeriods(dueTimes, unedited).cadence(edit.at()) != null) {
+      return null;
+    }
+    Instant end = edit.at().plusMillis(1);
+    List<Execution> recent = history(Instant.MIN, end).toList();
+    Instant purged = reader.earlyPurge().purgedThrough(job.id());
+    Stream<Instant> unknown =
+        Stream.of(
+                purged,
+                job.createdAt().isBefore(oldest) ? oldest : null,
+                recent.size() == MAX_READ ? recent.getLast().due() : null)
+            .filter(Objects::nonNull);
+    Stream<Instant> runs =
+        Stream.concat(
+            OpenExecutions.of(reader, job.number()).before(end).stream()
+                .filter(entry -> isOfEarlierSchedule(entry.cause().origin(), entry.due()))
+                .map(SlotEntry::due),
+            recent.stream()
+                .filter(each -> isOfEarlierSchedule(each.origin(), each.due()) && isDone(each))
+                .map(Execution::due));
+    Instant last = Stream.concat(unknown, runs).max(Comparator.naturalOrder()).orElse(null);
+    Instant next = last == null ? null : dueTimes.next(unedited, last.minusMillis(1));
+    return last != null && (next == null || next.isAfter(edit.at())) ? edit.at() : next;
+  }
+
+  private boolean isOfEarlierSchedule(Origin origin, Instant dueBeforeEdit) {
+    return origin != Origin.TRIGGERED
+        && (origin != Origin.BACKFILLED || !dueTimes.isDue(job.spec(), dueBeforeEdit));
+  }
+
+  private static boolean isDone(Execution execution) {
+    return execution.outcome() == Outcome.COMPLETED
+        || StoredReason.of(execution.reason()) == StoredReason.TRIGGERED_INSTEAD;
   }
 
   private boolean isDone(Instant due, ScheduleEdit edit, SchedulePeriods all, Cadence cadence) {

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.schedule.Cadence;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schedule.ScheduleEdit;
 import io.scheduleddb.api.service.JobService.DroppedPeriod;
 import io.scheduleddb.api.store.JobStore;
@@ -28,11 +29,12 @@ public record ScheduleEditRules(DueTimes dueTimes, JobStore.Reader reader, Durat
 
   /// Returns `spec` with the edit that it has once it replaces the job's.
   public JobSpec edited(Job job, JobSpec spec, Instant now) {
-    if (hasNewStart(job, spec)) {
-      boolean hasPeriods = periods(spec).cadence(now) != null;
-      return spec.withEdit(hasPeriods ? new ScheduleEdit(now, null, null, null) : null);
+    boolean isSameSchedule = spec.schedule().equals(job.spec().schedule());
+    if (hasNewStart(job, spec)
+        && (periods(spec).cadence(now) != null || (!isSameSchedule && hasPastTimes(spec)))) {
+      return spec.withEdit(new ScheduleEdit(now, null, null, null));
     }
-    if (spec.schedule().equals(job.spec().schedule())) {
+    if (isSameSchedule) {
       return spec.withEdit(job.spec().edit());
     }
     if (!spec.schedule().recurring() || !spec.schedule().hasInstants()) {
@@ -43,13 +45,21 @@ public record ScheduleEditRules(DueTimes dueTimes, JobStore.Reader reader, Durat
     ScheduleEdit.Run run =
         UnknownZones.known(() -> new PeriodRuns(dueTimes, reader, job).last(now, retention));
     if (run == null || cadence == null) {
-      boolean isNeeded = run != null || cadence != null;
+      boolean isNeeded = run != null || hasPastTimes(spec);
       return spec.withEdit(isNeeded ? new ScheduleEdit(now, run, null, null) : null);
     }
     if (takesPlaceOfNext(job, spec, run, cadence, now)) {
       run = new ScheduleEdit.Run(run.date().minusDays(1), run.cadence());
     }
     return spec.withEdit(new ScheduleEdit(now, run, periods(spec).startOf(run.end(cadence)), null));
+  }
+
+  /// Returns whether a schedule can be backfilled, which needs the time of its last edit.
+  private static boolean hasPastTimes(JobSpec spec) {
+    Schedule schedule = spec.schedule();
+    return schedule.recurring()
+        && schedule.hasInstants()
+        && !(schedule instanceof Schedule.FixedDelay);
   }
 
   private static boolean hasNewStart(Job job, JobSpec spec) {
@@ -88,8 +98,9 @@ public record ScheduleEditRules(DueTimes dueTimes, JobStore.Reader reader, Durat
         : null;
   }
 
-  /// Returns the run of the current period if the job keeps its cadence but loses that run, or
-  /// null. On the 12th, moving a monthly job from the 15th to the 10th does that.
+  /// Returns the old schedule's time in the new schedule's current period, if the edit leaves that
+  /// period without a run. Otherwise, returns null. On the 12th, moving a monthly or quarterly job
+  /// from this month's 15th to every 10th does that.
   ///
   /// @param first the first time of the new schedule
   public @Nullable DroppedPeriod dropped(Job job, JobSpec spec, Instant first, Instant now) {
@@ -102,7 +113,8 @@ public record ScheduleEditRules(DueTimes dueTimes, JobStore.Reader reader, Durat
     SchedulePeriods before = periods(job.spec());
     SchedulePeriods after = periods(spec);
     Cadence cadence = after.cadence(now);
-    if (cadence == null || cadence != UnknownZones.known(() -> before.cadence(now))) {
+    Cadence old = cadence == null ? null : UnknownZones.known(() -> before.cadence(now));
+    if (cadence == null || old == null) {
       return null;
     }
     // An execution that is already due stays.
@@ -111,6 +123,11 @@ public record ScheduleEditRules(DueTimes dueTimes, JobStore.Reader reader, Durat
       return null;
     }
     LocalDate period = cadence.start(before.ownDate(due));
+    ScheduleEdit edit = spec.edit();
+    ScheduleEdit.Run run = edit == null ? null : edit.lastRun();
+    if (cadence.compareTo(old) > 0 && run != null && !run.date().isBefore(period)) {
+      return null; // The old schedule has already run in the longer period.
+    }
     return !period.isAfter(after.date(now)) && !after.ownDate(first).isBefore(cadence.end(period))
         ? new DroppedPeriod(due, cadence)
         : null;

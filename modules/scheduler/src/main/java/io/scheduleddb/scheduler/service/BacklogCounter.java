@@ -32,7 +32,7 @@ final class BacklogCounter {
     return new Backlog(
         entries(slot, slot),
         entries(slot + 1, slot + 1),
-        entries(lastHeld + 1, slot - 1),
+        lastHeld + 1 < slot ? reader.startableEntries(lastHeld + 1, slot - 1, Backlog.MOST) : 0,
         entries(Long.MIN_VALUE, lastHeld));
   }
 

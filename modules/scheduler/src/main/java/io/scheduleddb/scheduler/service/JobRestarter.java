@@ -105,7 +105,7 @@ record JobRestarter(
         .orElse(null);
   }
 
-  /// Returns the scheduled execution that tells where the job stood when it was cancelled, or null.
+  /// Returns the scheduled execution that was the latest when the job was cancelled, or null.
   /// Older cancellations can have left executions with later times.
   private @Nullable Execution lastEnded(Job job, @Nullable Instant running) {
     boolean hasFixedDelay = job.spec().schedule() instanceof Schedule.FixedDelay;
@@ -132,12 +132,13 @@ record JobRestarter(
     return running == null && (limit == 0 || job.executions() < limit);
   }
 
-  /// Returns the first time after `from`, but none before the one that the job was waiting for.
+  /// Returns the first time that starts after `from`, but none before the one that the job was
+  /// waiting for.
   private @Nullable Instant firstDue(Job job, @Nullable Execution last, Instant from) {
     JobSpec spec = job.spec();
     Instant earliest = from.plusMillis(1);
     if (last != null && isWithdrawn(last)) {
-      earliest = latest(earliest, last.due());
+      earliest = latest(includingJitter(job, last.due(), earliest), last.due());
     }
     if (!(spec.schedule() instanceof Schedule.FixedDelay(Duration delay))) {
       return dueTimes.isFirstRun(spec, earliest)
@@ -150,6 +151,17 @@ record JobRestarter(
     Instant first = latest(earliest, spec.bounds().start()).truncatedTo(ChronoUnit.MILLIS);
     Instant end = spec.bounds().last();
     return end != null && first.isAfter(end) ? null : first;
+  }
+
+  /// Returns the earliest scheduled time that can still run, because jitter delays its start until
+  /// `start`. A schedule can't begin before an open execution.
+  private Instant includingJitter(Job job, Instant withdrawn, Instant start) {
+    Instant nominal = start.minus(job.spec().offset());
+    boolean startsOver =
+        job.spec().schedule() instanceof Schedule.FixedDelay && withdrawn.isBefore(nominal);
+    OpenExecutions open = OpenExecutions.of(commandClient.reader(), job.number());
+    Instant first = latest(nominal, withdrawn);
+    return startsOver || !open.after(first.minusMillis(1)).isEmpty() ? start : nominal;
   }
 
   private static Instant latest(Instant one, @Nullable Instant other) {

@@ -262,7 +262,11 @@ public record ReplicatedRedeliveryService(
         () -> {
           Span all = span(job, backfill.from(), backfill.to(), limit);
           requireNoneHeld(all);
-          return backfill.again() ? all : withoutMovedRuns(requireHistory(all));
+          if (backfill.again()) {
+            return all;
+          }
+          requireNoneAmbiguous(all);
+          return withoutMovedRuns(requireHistory(all));
         });
   }
 
@@ -280,12 +284,32 @@ public record ReplicatedRedeliveryService(
     }
   }
 
+  /// Refuses times without a record whose work an earlier schedule may have done at other times.
+  private void requireNoneAmbiguous(Span span) {
+    Job job = span.job;
+    PeriodRuns runs = new PeriodRuns(dueTimes, commandClient.reader(), job);
+    Instant last = runs.lastAmbiguousTime(keptSince());
+    if (last != null
+        && span.times.stream().anyMatch(due -> !due.isAfter(last) && isUnknown(job, due))) {
+      Instant safe = dueTimes.next(job.spec().withEdit(null), last);
+      throw new ProblemException(
+          Problem.Kind.CONFLICT,
+          "job \"%s\" may have completed some of these times under its earlier schedule; set from to %s or later, or set include_completed to run them anyway"
+              .formatted(job.id(), Objects.requireNonNullElse(safe, last.plusMillis(1))));
+    }
+  }
+
+  /// Returns the time from which the history is certain to be kept until a command is applied.
+  private Instant keptSince() {
+    Duration margin = Collections.min(List.of(EXPIRY_MARGIN, retention.dividedBy(2)));
+    return clock.instant().minus(retention).plus(margin);
+  }
+
   /// Refuses times that may have succeeded although the history no longer shows it. An old success
   /// that it still shows is left out, because it can expire before the command is applied.
   private Span requireHistory(Span span) {
     Job job = span.job;
-    Duration margin = Collections.min(List.of(EXPIRY_MARGIN, retention.dividedBy(2)));
-    Instant kept = clock.instant().minus(retention).plus(margin);
+    Instant kept = keptSince();
     if (!job.createdAt().isBefore(kept)) {
       return span;
     }
@@ -328,7 +352,7 @@ public record ReplicatedRedeliveryService(
   }
 
   /// Omits the times whose runs an earlier calendar had placed on other days, or an earlier
-  /// schedule at other times, and those for which a trigger has stood in.
+  /// schedule at other times, and those that a trigger has replaced.
   private Span withoutMovedRuns(Span span) {
     EarlyRunRules rules = new EarlyRunRules(dueTimes, commandClient.reader());
     Job unedited = span.job.withSpec(span.job.spec().withEdit(null));

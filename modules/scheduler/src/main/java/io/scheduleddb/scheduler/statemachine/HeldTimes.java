@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,13 +88,18 @@ final class HeldTimes {
     boolean hasNewer =
         next != null && !next.isAfter(ended.until()) && context.entry(job, next) == null;
     Misfire policy = job.with(ended).pausePolicy();
+    Function<Instant, String> superseded =
+        reasons(
+            job.with(ended),
+            Stream.concat(held.stream().map(SlotEntry::due), Stream.ofNullable(next)).toList(),
+            context);
     Map<SlotEntry, String> reasons = new LinkedHashMap<>();
     for (SlotEntry entry : held) {
       Duration late = Duration.between(job.spec().startOf(entry.due()), context.now());
       if (policy == Misfire.SKIP) {
         reasons.put(entry, StoredReason.PAUSED_WHILE_WAITING.text());
       } else if (policy == Misfire.FIRE_LAST && (hasNewer || !entry.equals(held.getLast()))) {
-        reasons.put(entry, MisfireRules.pauseReason(job.with(ended)).text());
+        reasons.put(entry, superseded.apply(entry.due()));
       } else if (ended.followsJob() && MisfireRules.isTooOld(job.spec().policies(), late)) {
         reasons.put(entry, MisfireRules.tooOldReason(job));
       }
@@ -114,11 +122,21 @@ final class HeldTimes {
   /// Holds the [#outlasting] times of `job`, which has its old schedule, and records the others.
   static void replaced(
       Job job, Job after, List<Instant> held, JobCommand.ReplaceJob replace, ApplyContext context) {
-    String reason = MisfireRules.pauseReason(job).text();
+    Function<Instant, String> reasons =
+        reasons(job, Stream.concat(replace.missed().stream(), held.stream()).toList(), context);
     replace.missed().stream()
         .filter(due -> isUnrecorded(job, due, replace, context))
-        .forEach(due -> context.executions().pass(job.number(), due, Outcome.MISSED, reason));
+        .forEach(due ->
+            context.executions().pass(job.number(), due, Outcome.MISSED, reasons.apply(due)));
     held.forEach(due -> context.executions().open(after, due, Cause.SCHEDULE, HELD));
+  }
+
+  /// Returns the reason for dropping each of a job's held `times`.
+  private static Function<Instant, String> reasons(
+      Job job, List<Instant> times, ReadContext context) {
+    Set<Instant> replaced = PauseRules.replacedByTriggers(job, times, context.store());
+    StoredReason otherwise = MisfireRules.pauseReason(job);
+    return due -> (replaced.contains(due) ? StoredReason.TRIGGERED_INSTEAD : otherwise).text();
   }
 
   /// The proposer may have read the job long ago, or under another schedule.

@@ -51,7 +51,7 @@ final class LatestExecutions implements JobStore.Sweep {
     return isKept;
   }
 
-  /// Tells the leader where its next purge can begin. Call this after the purge.
+  /// Reports to the leader where its next purge can begin. Call this after the purge.
   void report() {
     if (lastKept != null) {
       context.effects().add(new Inbox.Message.Kept(lastKept));

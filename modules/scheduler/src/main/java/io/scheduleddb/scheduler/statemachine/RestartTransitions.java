@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Restarts cancelled recurring jobs.
 ///
 /// A cancellation records the job's next execution as cancelled, although it isn't due yet. If the
-/// job is restarted before that time, the outcome is removed again, so that switching a schedule
+/// job is restarted before its start, the outcome is removed again, so that switching a schedule
 /// off and on loses no run. The times that passed while it was off get no outcome.
 final class RestartTransitions {
   private RestartTransitions() {}
@@ -73,7 +74,11 @@ final class RestartTransitions {
   /// the proposer's clock is behind.
   private static boolean isTaken(Job job, Instant first, ApplyContext context) {
     Instant recordedAt = context.writer().redeliveries().recordedAt(job.number(), first);
-    return (recordedAt != null && !recordedAt.isBefore(first))
+    boolean wasWithdrawn =
+        context.writer().outcome(job.number(), first) == Outcome.CANCELLED
+            && context.writer().lastAttempts(job.number(), first, 1).isEmpty();
+    Instant start = wasWithdrawn ? job.spec().startOf(first) : first;
+    return (recordedAt != null && !recordedAt.isBefore(start))
         || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context)
         || !context.open(job.number()).after(first.minusMillis(1)).isEmpty();
   }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /// Decides why a period may go without its run.
 record Excuses(Journal journal, Periods periods) {
-  /// A newer run stands in for a dropped time if it starts within about an hour.
+  /// A newer run replaces a dropped time if it starts within about an hour.
   private static final Duration STAND_IN = Duration.ofMinutes(61);
 
   enum Excuse {
@@ -83,7 +83,7 @@ record Excuses(Journal journal, Periods periods) {
             .anyMatch(it -> isWaiting(time, it.at()) && periods.nextTime(time).isAfter(it.at()));
   }
 
-  /// A triggered run counts only if it stood in for the next time.
+  /// A triggered run counts only if it replaced the next time.
   private boolean newerRunStoodIn(Instant time) {
     return journal.runs.stream()
         .filter(run -> run.due().isAfter(time) && !run.start().isAfter(time.plus(STAND_IN)))

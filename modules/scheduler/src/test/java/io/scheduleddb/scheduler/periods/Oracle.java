@@ -204,7 +204,7 @@ final class Oracle {
     }
   }
 
-  /// Returns whether a period is still left to the schedule, or a trigger has stood in for it. The
+  /// Returns whether a period is still left to the schedule, or a trigger has replaced it. The
   /// times that a pause holds are all left to its resume.
   private boolean isTakenCareOf(Period period, Instant at) {
     return !period.isLeftOut()

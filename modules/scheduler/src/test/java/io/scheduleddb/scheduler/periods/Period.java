@@ -23,11 +23,16 @@ record Period(Cadence cadence, List<Instant> times, boolean isLeftOut) {
         add(periods, new Period(cron.cadence(), List.of(time), false));
       }
       Instant removed = cron.inPeriodOf(next.at());
+      Period left = new Period(next.cron().cadence(), List.of(removed), true);
+      boolean wasDue =
+          left.cadence != cron.cadence()
+              && periods.stream().anyMatch(earlier -> left.spans(earlier.first()));
       if (cron.cadence() != Cadence.HOURLY
-          && cron.cadence() == next.cron().cadence()
+          && left.spans(next.at())
+          && !wasDue
           && removed.isAfter(next.at())
           && next.cron().inPeriodOf(next.at()).isBefore(next.at())) {
-        add(periods, new Period(cron.cadence(), List.of(removed), true));
+        add(periods, left);
       }
     }
     return periods;

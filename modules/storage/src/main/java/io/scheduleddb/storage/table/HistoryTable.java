@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads outcomes and attempts. An open execution has no outcome, but may have attempts.
 public final class HistoryTable {
+  private static final String COMPLETED_AFTER =
+      """
+      SELECT due FROM
+      (SELECT due, outcome FROM ledger WHERE job = ? AND due > ? ORDER BY due LIMIT ?)
+      WHERE outcome = 0 ORDER BY due\
+      """;
+
   private static final String OUTCOME =
       CheckedTables.HISTORY.select() + "WHERE job = ? AND due = ?";
 
@@ -65,6 +72,10 @@ public final class HistoryTable {
 
   public HistoryTable(Session session) {
     this.session = session;
+  }
+
+  public List<Instant> completedAfter(long job, Instant after, int limit) {
+    return session.sql(COMPLETED_AFTER).number(job).instant(after).number(limit).all(Row::instant);
   }
 
   public @Nullable Outcome outcome(long job, Instant due) {

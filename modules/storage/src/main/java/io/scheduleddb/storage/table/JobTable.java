@@ -71,7 +71,7 @@ public final class JobTable {
       WHERE number = ?\
       """;
 
-  /// The value of `pause_misfire` for [Pause#followsJob], beside the codes of the policies.
+  /// The value of `pause_misfire` for [Pause#followsJob], in addition to the codes of the policies.
   private static final long FOLLOWS_JOB = 3;
 
   /// Separate from [#TOUCH] and [#MOVE], because pauses rarely change.

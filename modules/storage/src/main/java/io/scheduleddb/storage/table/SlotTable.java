@@ -82,6 +82,15 @@ public final class SlotTable {
       (SELECT 1 FROM slot_entry WHERE slot BETWEEN max(?, 0) AND ? LIMIT ?)\
       """;
 
+  /// Overlap 2 is `QUEUE`, and the origins from 2 are redeliveries and backfills.
+  private static final String COUNT_STARTABLE =
+      """
+      SELECT count(*) FROM (SELECT job, due, attempt, tried, wanted_overlap FROM slot_entry
+        WHERE slot BETWEEN max(?, 0) AND ? LIMIT ?) e
+      WHERE wanted_overlap IS NOT 2 OR attempt > tried + 1 OR NOT EXISTS
+        (SELECT 1 FROM slot_entry o WHERE o.job = e.job AND o.due < e.due AND +o.origin < 2)\
+      """;
+
   /// Selects a slot's entries with their jobs. The size of the spec precedes the job's columns, so
   /// that a job that exceeds the byte budget is never fetched.
   private static final String DUE =
@@ -220,6 +229,13 @@ public final class SlotTable {
   /// Counts the entries in a range of slots, up to `limit`.
   public long count(long from, long to, int limit) {
     Long counted = session.sql(COUNT).number(from).number(to).number(limit).first(Row::number);
+    return counted == null ? 0 : counted;
+  }
+
+  /// Like [#count], but omits the entries that wait for an earlier execution of their job.
+  public long countStartable(long from, long to, int limit) {
+    Long counted =
+        session.sql(COUNT_STARTABLE).number(from).number(to).number(limit).first(Row::number);
     return counted == null ? 0 : counted;
   }
 

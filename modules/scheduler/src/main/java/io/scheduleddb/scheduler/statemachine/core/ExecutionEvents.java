@@ -91,7 +91,7 @@ public final class ExecutionEvents {
     this.workUnits = workUnits;
   }
 
-  /// Notes that a recurring job won't run for a scheduled time, although nobody has asked for that.
+  /// Notes that a recurring job drops a scheduled time, although no user has requested that.
   public void drop(long job, Instant due) {
     Drops drops = dropped.computeIfAbsent(job, _ -> new Drops());
     drops.first = due.isBefore(drops.first) ? due : drops.first;

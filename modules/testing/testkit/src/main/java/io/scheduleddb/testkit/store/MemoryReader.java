@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.ApiKeyStore;
@@ -304,6 +305,11 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public List<Instant> completedAfter(long job, Instant after, int limit) {
+    return store.committed(tables -> MemoryRedeliveries.completedAfter(tables, job, after, limit));
+  }
+
+  @Override
   public @Nullable Outcome outcome(long job, Instant due) {
     return store.committed(tables -> {
       Ending ending = tables.history.get(new ExecutionKey(job, due));
@@ -434,6 +440,18 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public long entries(long from, long to, int limit) {
     return store.committed(tables -> Math.min(limit, tables.slots(from, to).size()));
+  }
+
+  @Override
+  public long startableEntries(long from, long to, int limit) {
+    List<SlotEntry> entries =
+        store.committed(tables -> tables.slots(from, to).values().stream().limit(limit).toList());
+    return entries.stream()
+        .filter(entry ->
+            entry.cause().overlap() != Policies.Overlap.QUEUE
+                || !entry.isFirst()
+                || !hasOpenExecutionBefore(entry.job(), entry.due()))
+        .count();
   }
 
   /// Reports rows instead of bytes.

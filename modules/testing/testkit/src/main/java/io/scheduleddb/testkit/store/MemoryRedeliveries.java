@@ -61,4 +61,13 @@ record MemoryRedeliveries(Tables tables, MemoryWriter writer) implements Redeliv
             each.getKey().due().isAfter(due)
                 || (own != null && each.getValue().recordedAt().isAfter(own.recordedAt())));
   }
+
+  static List<Instant> completedAfter(Tables tables, long job, Instant after, int limit) {
+    return Tables.of(job, tables.history).entrySet().stream()
+        .filter(each -> each.getKey().due().isAfter(after))
+        .limit(limit)
+        .filter(each -> each.getValue().outcome() == Outcome.COMPLETED)
+        .map(each -> each.getKey().due())
+        .toList();
+  }
 }

@@ -420,6 +420,11 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public List<Instant> completedAfter(long job, Instant after, int limit) {
+    return MemoryRedeliveries.completedAfter(tables(), job, after, limit);
+  }
+
+  @Override
   public @Nullable Outcome outcome(long job, Instant due) {
     Ending ending = tables().history.get(new ExecutionKey(job, due));
     return ending == null ? null : ending.outcome();

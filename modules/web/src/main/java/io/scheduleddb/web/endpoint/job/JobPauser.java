@@ -45,7 +45,7 @@ final class JobPauser {
     return job;
   }
 
-  /// @param filter what has selected the job; null if the request names it
+  /// @param filter the filter that selected the job; null if the request names it
   Job resume(JobId id, @Nullable JobFilter filter, Precondition expected) {
     Job before = JobReplaceEndpoints.find(id, node.scheduling(), Consistency.LINEARIZABLE);
     if (before != null && restarts(before, filter)) {
