@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.LeaseStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,15 +42,15 @@ public final class QueuedRetries {
   /// Returns the worker that has failed the attempt that precedes a command's, or null if there is
   /// none or it has no name.
   public static StoredLease.@Nullable Holder failedBy(
-      QueueCommand.Enqueue enqueue, JobStore.Reader reader) {
+      QueueCommand.Enqueue enqueue, LeaseStore.View leases) {
     return enqueue.entry().attempt() == 1
         ? null
-        : failedBy(enqueue.entry().job(), enqueue.entry().due(), reader);
+        : failedBy(enqueue.entry().job(), enqueue.entry().due(), leases);
   }
 
   private static StoredLease.@Nullable Holder failedBy(
-      long job, Instant due, JobStore.Reader reader) {
-    StoredLease last = reader.leases().lease(job, due);
+      long job, Instant due, LeaseStore.View leases) {
+    StoredLease last = leases.lease(job, due);
     return last != null
             && last.holder().worker() != null
             && (last.phase() == StoredLease.Phase.FAILED
@@ -58,12 +59,13 @@ public final class QueuedRetries {
         : null;
   }
 
-  /// Notes the retries that committed entries have queued. Call this before waking any poll.
-  public void applied(List<LogEntry> entries) {
+  /// Notes the retries that entries have queued. Call this inside their transaction, so that no
+  /// poll finds them earlier and the applier needs no reader.
+  public void applied(List<LogEntry> entries, LeaseStore.View leases) {
     for (LogEntry entry : entries) {
       for (Command command : entry.commands()) {
         if (command.unwrapped() instanceof QueueCommand.Enqueue enqueue) {
-          StoredLease.Holder holder = failedBy(enqueue, reader);
+          StoredLease.Holder holder = failedBy(enqueue, leases);
           if (holder != null && holder.worker() != null) {
             note(new Worker(holder.queue(), holder.worker()));
           }
@@ -92,7 +94,7 @@ public final class QueuedRetries {
       return null;
     }
     for (QueueTicket first : reader.leases().ready(request.queue(), request.handlers(), 1)) {
-      StoredLease.Holder holder = failedBy(first.job(), first.due(), reader);
+      StoredLease.Holder holder = failedBy(first.job(), first.due(), reader.leases());
       if (holder != null && worker.equals(holder.worker())) {
         return first;
       }

@@ -38,7 +38,7 @@ public record EntrySharing(Replicator replicator, JobStore.Reader reader, Standb
     if (job == null) {
       return replicator.submit(command);
     }
-    StoredLease.Holder failedBy = QueuedRetries.failedBy(enqueue, reader);
+    StoredLease.Holder failedBy = QueuedRetries.failedBy(enqueue, reader.leases());
     List<CompletableFuture<Reply>> reply = new ArrayList<>(1);
     replicator.together(() -> {
       reply.add(replicator.submit(command));
