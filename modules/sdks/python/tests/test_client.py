@@ -136,6 +136,12 @@ def test_concurrent_calls_share_requests_and_keep_their_own_trace_contexts(relay
     assert len(relay.requests) < 50
 
 
+def test_an_invalid_namespace_is_named(monkeypatch, scheduled_db_url):
+    monkeypatch.setenv("SCHEDULED_DB_NAMESPACE", "Billing_EU")
+    with pytest.raises(ValueError, match="SCHEDULED_DB_NAMESPACE, is 'Billing_EU'; expected 1 to 63 lowercase"):
+        App(url=scheduled_db_url).request("GET", "/jobs")
+
+
 def test_a_namespace_has_its_own_jobs_and_children(relay, scheduled_db_url):
     App(url=scheduled_db_url).request("PUT", "/namespaces/team", {})
     app = App(url=scheduled_db_url, namespace="team")

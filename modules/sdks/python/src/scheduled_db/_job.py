@@ -85,6 +85,12 @@ class Job:
         return datetime.fromisoformat(self._lease.granted["scheduled_at"])
 
     @property
+    def moved_from(self) -> datetime | None:
+        """The excluded time that `exclude_policy` has moved to `scheduled_at`, if any."""
+        moved = self._lease.granted.get("moved_from")
+        return datetime.fromisoformat(moved) if moved else None
+
+    @property
     def after(self) -> list[JobOutcome[Any]]:
         """The outcomes of the job's predecessors."""
         return [JobOutcome(each, Any) for each in self._lease.granted.get("after", ())]

@@ -1244,6 +1244,8 @@ export interface GrantedLease {
   /** The older name of `execution_id` */
   webhook_id: string;
   scheduled_at: string;
+  /** The excluded time that `exclude_policy` has moved to `scheduled_at`, if any */
+  moved_from?: string;
   attempt: number;
   /** The fencing token, which is greater for every later lease of the execution */
   fence: number;

@@ -27,6 +27,8 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /** The older name of `executionId`. */
   readonly webhookId: string;
   readonly scheduledAt: Date;
+  /** The excluded time that `exclude_policy` has moved to `scheduledAt`, if any. */
+  readonly movedFrom?: Date | undefined;
   /** Starts at 1. */
   readonly attempt: number;
   /**

@@ -79,6 +79,7 @@ export class CallbackRunner {
 function factsOf(call: WebhookCall): JobFacts {
   const envelope = envelopeOf(call);
   const header = call.header('scheduled-checkpoint');
+  const movedFrom = call.header('scheduled-moved-from');
   return {
     // In a `webhook-id`, dots and the slash after a namespace are percent-encoded.
     id: call.id.replace(/^.*%2F|@.*$/g, '').replaceAll('%2E', '.'),
@@ -86,6 +87,7 @@ function factsOf(call: WebhookCall): JobFacts {
     executionId: call.id,
     webhookId: call.id,
     scheduledAt: new Date(envelope?.scheduled_at ?? call.header('scheduled-time') ?? ''),
+    movedFrom: movedFrom ? new Date(movedFrom) : undefined,
     attempt: envelope?.attempt ?? Number(call.header('scheduled-attempt')),
     isLastAttempt: false,
     fence: Number(call.header('scheduled-fence')),

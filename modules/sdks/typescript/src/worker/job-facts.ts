@@ -10,6 +10,7 @@ export function factsOf(lease: Api.GrantedLease): JobFacts {
     executionId: lease.execution_id,
     webhookId: lease.execution_id,
     scheduledAt: new Date(lease.scheduled_at),
+    movedFrom: lease.moved_from === undefined ? undefined : new Date(lease.moved_from),
     attempt: lease.attempt,
     isLastAttempt: lease.last_attempt === true,
     fence: lease.fence,

@@ -139,6 +139,7 @@ paths:
                 - {name: webhook-signature, in: header, description: Standard Webhooks signatures if calls are signed, schema: {type: string}}
                 - {name: Idempotency-Key, in: header, required: true, description: The `webhook-id` in quotes, schema: {type: string}}
                 - {name: Scheduled-Time, in: header, required: true, schema: {type: string, format: date-time}}
+                - {name: Scheduled-Moved-From, in: header, description: 'The excluded time that `exclude_policy` has moved to `Scheduled-Time`', schema: {type: string, format: date-time}}
                 - {name: Scheduled-Attempt, in: header, required: true, schema: {type: integer, format: int32}}
                 - {name: Scheduled-Fence, in: header, required: true, description: The fencing token, schema: {type: integer, format: int64}}
                 - {name: Scheduled-Lease, in: header, description: 'With `completion: callback`, the URL of the lease', schema: {type: string}}
@@ -5050,6 +5051,7 @@ components:
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
         webhook_id: {type: string, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
+        moved_from: {type: string, format: date-time, description: 'The excluded time that `exclude_policy` has moved to `scheduled_at`, if any'}
         attempt: {type: integer, format: int32}
         fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
         handler: {type: string}

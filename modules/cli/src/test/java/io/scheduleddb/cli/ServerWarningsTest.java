@@ -25,7 +25,7 @@ class ServerWarningsTest extends CommandLineTest {
 
   @Test
   void printsALimitedNumberAlsoForLists() {
-    responses.put("GET /queues?limit=500", "{\"queues\":[]}");
+    responses.put("GET /queues?explain=true&limit=500", "{\"queues\":[]}");
     for (int i = 0; i < 150; i++) {
       warnings.add("299 - \"" + i + "\"");
     }
@@ -36,6 +36,18 @@ class ServerWarningsTest extends CommandLineTest {
             .endsWith(
                 "Warning: 99\nNo queues found.\nWarning: further warnings were omitted: 57\n"),
         err());
+  }
+
+  @Test
+  void aTableOfQueuesCountsRetriesButAnExportOmitsThem() {
+    responses.put(
+        "GET /queues?explain=true&limit=500",
+        "{\"queues\":[{\"name\":\"q\",\"waiting\":0,\"retrying\":20}]}");
+    assertEquals(0, run("queues", "list"), this::err);
+    assertTrue(out().matches("(?s).*WAITING +RETRYING.*open +0 +20\\b.*"), out());
+    responses.put("GET /queues?limit=500", "{\"queues\":[{\"name\":\"q\"}]}");
+    assertEquals(0, run("queues", "list", "-o", "yaml"), this::err);
+    assertFalse(out().contains("retrying"), out());
   }
 
   @Test

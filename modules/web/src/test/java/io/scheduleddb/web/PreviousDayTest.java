@@ -65,6 +65,46 @@ final class PreviousDayTest {
         .collect(Collectors.joining(" "));
   }
 
+  /// Returns the scheduled time of each call until February 3, with the time that it stands for.
+  private String moves() {
+    advanceTo("02-03T00");
+    return server.scheduler.receiver.calls.stream()
+        .map(call -> call.due() + " " + call.movedFrom())
+        .collect(Collectors.joining(", "))
+        .replaceAll("2026-|:00:00Z", "");
+  }
+
+  @Test
+  void aMovedCallNamesTheTimeThatItStandsFor() {
+    create(",'02-01','01-31'", "'cron_expression':'0 9 1,20 * *'");
+    assertEquals("01-20T09 null, 01-30T09 02-01T09", moves());
+    String path = "/executions/a@" + Instant.parse("2026-01-30T09:00:00Z").toEpochMilli();
+    assertHas("Scheduled-Moved-From", server.admin.expect(200, "GET", path, "").body());
+  }
+
+  @Test
+  void soDoesOneThatMovesToALaterDayButNotATrigger() {
+    server.create(
+        "a",
+        "'cron_expression':'0 9 L * *','exclude_policy':'next_day','exclude':{'weekdays':['saturday','sunday']}");
+    advanceTo("01-15T09");
+    server.admin.expect(202, "POST", "/jobs/a/trigger", "{}");
+    assertEquals("01-15T09 null, 02-02T09 01-31T09", moves());
+  }
+
+  @Test
+  void soDoesALease() {
+    server.admin.expect(
+        201,
+        "PUT",
+        "/jobs/a",
+        "{'queue':'q','handler':'h','cron_expression':'0 9 3 * *','exclude_policy':'previous_day','exclude':{'weekdays':['saturday']}}");
+    advanceTo("01-02T10");
+    String leases =
+        server.admin.expect(200, "POST", "/queues/q/leases", "{'handlers':['h']}").body();
+    assertHas("\"moved_from\":\"2026-01-03T09:00:00.000Z\"", leases);
+  }
+
   private List<String> times(String fields) {
     String body =
         server.admin.expect(200, "POST", "/jobs?dry_run=true", job("b", fields + MOVING)).body();

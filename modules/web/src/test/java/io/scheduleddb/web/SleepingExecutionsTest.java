@@ -81,6 +81,12 @@ final class SleepingExecutionsTest {
   }
 
   @Test
+  void aMetricCountsTheRetriesOfAQueue() {
+    createOneOfEach();
+    assertEquals(1, Scrape.of(admin.server()).value("scheduled_db_queue_retrying{queue=\"q\"}"));
+  }
+
+  @Test
   void aSleepingJobSaysWhenItWakesAndKeepsItsStatus() {
     JsonObject lease = worker.start("a", "");
     worker.sleep(lease, "14d");

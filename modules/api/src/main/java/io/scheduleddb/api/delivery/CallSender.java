@@ -101,6 +101,7 @@ public interface CallSender extends AutoCloseable {
   /// @param confidential whether the call contains secrets
   /// @param callback null unless a 202 response opens a lease
   /// @param after the JSON array of the job's predecessors for the envelope, or null if it has none
+  /// @param movedFrom the time that `exclude_policy` has moved to `due`, or null
   record Delivery(
       JobId job,
       boolean recurring,
@@ -115,10 +116,45 @@ public interface CallSender extends AutoCloseable {
       List<String> others,
       boolean confidential,
       @Nullable Callback callback,
-      @Nullable String after) {
+      @Nullable String after,
+      @Nullable Instant movedFrom) {
     public Delivery {
       signing = List.copyOf(signing);
       others = List.copyOf(others);
+    }
+
+    /// Creates a call whose scheduled time wasn't moved.
+    public Delivery(
+        JobId job,
+        boolean recurring,
+        Target.Http target,
+        Instant due,
+        int attempt,
+        String executionId,
+        long fence,
+        @Nullable TraceContext trace,
+        @Nullable String queue,
+        List<String> signing,
+        List<String> others,
+        boolean confidential,
+        @Nullable Callback callback,
+        @Nullable String after) {
+      this(
+          job,
+          recurring,
+          target,
+          due,
+          attempt,
+          executionId,
+          fence,
+          trace,
+          queue,
+          signing,
+          others,
+          confidential,
+          callback,
+          after,
+          null);
     }
 
     /// Creates a local call with no queue and no signing secrets.
@@ -164,7 +200,8 @@ public interface CallSender extends AutoCloseable {
           others,
           confidential,
           callback,
-          after);
+          after,
+          movedFrom);
     }
 
     /// Returns a copy that is marked as confidential. `other` is the target with its secrets
@@ -184,7 +221,8 @@ public interface CallSender extends AutoCloseable {
           others,
           true,
           callback,
-          after);
+          after,
+          movedFrom);
     }
   }
 }

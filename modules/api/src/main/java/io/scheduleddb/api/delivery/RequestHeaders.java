@@ -69,6 +69,9 @@ public final class RequestHeaders {
       headers.add(new Header("traceparent", delivery.trace().traceparent()));
     }
     headers.add(new Header("Scheduled-Time", JsonBuffer.format(delivery.due())));
+    if (delivery.movedFrom() != null) {
+      headers.add(new Header("Scheduled-Moved-From", JsonBuffer.format(delivery.movedFrom())));
+    }
     headers.add(new Header("Scheduled-Attempt", Integer.toString(delivery.attempt())));
     headers.add(new Header("Scheduled-Fence", Long.toString(delivery.fence())));
     CallSender.Callback callback = delivery.callback();

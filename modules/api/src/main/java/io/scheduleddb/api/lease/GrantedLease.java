@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failures how many earlier attempts count toward the retry policy
 /// @param isAtMostOnce whether the job's delivery rules out steps and waits
 /// @param placement the job's queue, priority and concurrency key
+/// @param movedFrom the time that `exclude_policy` has moved to `due`, or null
 public record GrantedLease(
     String token,
     JobId job,
@@ -41,7 +42,8 @@ public record GrantedLease(
     boolean isLastAttempt,
     int failures,
     boolean isAtMostOnce,
-    QueuePlacement placement) {
+    QueuePlacement placement,
+    @Nullable Instant movedFrom) {
 
   @Override
   public String toString() {

@@ -26,6 +26,7 @@ final class QueueCommands {
               TableColumn.of(
                   "STATUS", queue -> JsonFields.isTrue(queue, "paused") ? "paused" : "open"),
               TableColumn.field("WAITING", "waiting"),
+              TableColumn.of("RETRYING", QueueCommands::retrying),
               TableColumn.field("IN-FLIGHT", "in_flight"),
               TableColumn.field("CONCURRENCY", "concurrency"),
               TableColumn.of("RATE", queue -> Limits.rate(queue, "rate")),
@@ -65,7 +66,15 @@ final class QueueCommands {
   }
 
   private static int list(Invocation invocation) {
-    return invocation.list(QUEUES, RequestUrl.of("queues"), Long.MAX_VALUE, "No queues found.");
+    // Only `explain` counts the retries, but `apply` rejects its fields in an export.
+    RequestUrl url =
+        RequestUrl.of("queues").with("explain", invocation.format().isTable() ? true : null);
+    return invocation.list(QUEUES, url, Long.MAX_VALUE, "No queues found.");
+  }
+
+  private static String retrying(JsonObject queue) {
+    boolean isComplete = queue.getBoolean("retrying_complete", true);
+    return JsonFields.number(queue, "retrying") + (isComplete ? "" : "+");
   }
 
   private static boolean isFair(JsonObject queue) {

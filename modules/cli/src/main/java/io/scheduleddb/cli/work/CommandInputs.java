@@ -47,6 +47,8 @@ final class CommandInputs implements AutoCloseable {
     variables.put("WEBHOOK_ID", job.executionId());
     variables.put("SCHEDULED_JOB_ID", job.jobId());
     variables.put("SCHEDULED_TIME", JsonText.MILLIS.format(job.scheduledAt()));
+    job.movedFrom()
+        .ifPresent(time -> variables.put("SCHEDULED_MOVED_FROM", JsonText.MILLIS.format(time)));
     variables.put("SCHEDULED_ATTEMPT", Integer.toString(job.attempt()));
     variables.put("SCHEDULED_LAST_ATTEMPT", Boolean.toString(job.isLastAttempt()));
     variables.put("SCHEDULED_FENCE", Long.toString(job.fence()));

@@ -83,6 +83,7 @@ final class DeliveryCodec {
       out.maybeText(20, callback.checkpoint());
     }
     out.maybeText(21, delivery.after());
+    out.maybeTime(22, delivery.movedFrom());
   }
 
   private static Delivery read(ProtoReader in) {
@@ -105,6 +106,7 @@ final class DeliveryCodec {
     @Nullable String leaseUrl = null;
     @Nullable String checkpoint = null;
     @Nullable String after = null;
+    @Nullable Instant movedFrom = null;
     List<String> signing = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -132,6 +134,7 @@ final class DeliveryCodec {
         case 19 -> leaseUrl = in.text();
         case 20 -> checkpoint = in.text();
         case 21 -> after = in.text();
+        case 22 -> movedFrom = in.time();
         default -> in.skip();
       }
     }
@@ -152,7 +155,8 @@ final class DeliveryCodec {
         List.of(),
         false,
         leaseUrl == null ? null : new CallSender.Callback(leaseUrl, checkpoint),
-        after);
+        after,
+        movedFrom);
   }
 
   static Delivery required(@Nullable Delivery delivery) {

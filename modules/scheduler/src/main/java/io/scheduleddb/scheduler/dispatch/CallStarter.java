@@ -13,6 +13,7 @@ import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.leader.LeaderContext;
+import io.scheduleddb.scheduler.policy.MovedFrom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +70,8 @@ public record CallStarter(
         flight.reportsSending() ? List.of() : grant.owners(),
         false,
         job.spec().target().lease() == null ? null : callback(entry),
-        inputs.after());
+        inputs.after(),
+        MovedFrom.of(job.spec(), entry.due(), entry.cause().origin()));
   }
 
   private CallSender.Callback callback(SlotEntry entry) {

@@ -16,6 +16,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.scheduler.coordination.ExecutionIdFactory;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
+import io.scheduleddb.scheduler.policy.MovedFrom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -44,7 +45,14 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
     Instant due = snapshot.execution().due();
     ShownInputs inputs = new ShownInputs(reader, snapshot.job(), used.spec(), due, caller);
     CallSender.Delivery delivery =
-        delivery(used.spec(), target, inputs.inputs(), due, attempt.number(), attempt.fence());
+        delivery(
+            used.spec(),
+            target,
+            inputs.inputs(),
+            due,
+            snapshot.execution().origin(),
+            attempt.number(),
+            attempt.fence());
     CallPreview call = CallPreview.of(delivery, attempt.result().startedAt());
     boolean certain = used.certain() && inputs.isUnchangedSince(attempt.result().startedAt());
     return new AttemptRequest(attempt.number(), true, call, used.replaced(), certain);
@@ -59,9 +67,10 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
         entry.state() instanceof ExecutionState.Timed(Instant at) ? at : clock.instant();
     ExecutionInputs inputs =
         new ShownInputs(reader, job.number(), job.spec(), entry.due(), caller).inputs();
-    CallPreview call =
-        CallPreview.of(
-            delivery(job.spec(), target, inputs, entry.due(), entry.attempt(), NO_FENCE), start);
+    SlotEntry.Origin origin = entry.cause().origin();
+    CallSender.Delivery delivery =
+        delivery(job.spec(), target, inputs, entry.due(), origin, entry.attempt(), NO_FENCE);
+    CallPreview call = CallPreview.of(delivery, start);
     return new AttemptRequest(entry.attempt(), false, call, false, true);
   }
 
@@ -75,6 +84,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
       Target.Http target,
       ExecutionInputs inputs,
       Instant due,
+      SlotEntry.Origin origin,
       int attempt,
       long fence) {
     return new CallSender.Delivery(
@@ -91,6 +101,7 @@ record AttemptRequests(JobStore.Reader reader, InstantSource clock, KeyBinding c
         List.of(),
         false,
         target.lease() == null ? null : new CallSender.Callback(Target.Header.MASK, null),
-        inputs.after());
+        inputs.after(),
+        MovedFrom.of(spec, due, origin));
   }
 }

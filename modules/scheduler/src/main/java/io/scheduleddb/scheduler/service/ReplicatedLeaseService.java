@@ -34,6 +34,7 @@ import io.scheduleddb.scheduler.coordination.QueuedRetries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.HoldProbes;
+import io.scheduleddb.scheduler.policy.MovedFrom;
 import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
@@ -219,7 +220,8 @@ public final class ReplicatedLeaseService implements LeaseService {
         entry != null && retries.isLastAttempt(job.spec(), entry, leasedAt),
         entry == null ? 0 : retries.failuresWith(entry, leasedAt) - 1,
         job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE,
-        job.spec().placement());
+        job.spec().placement(),
+        entry == null ? null : MovedFrom.of(job.spec(), lease.due(), entry.cause().origin()));
   }
 
   private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {

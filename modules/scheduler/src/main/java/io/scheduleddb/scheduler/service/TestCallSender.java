@@ -6,6 +6,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Queue;
@@ -72,6 +73,7 @@ public final class TestCallSender {
                 ? new ExecutionInputs(null, "[]")
                 : ExecutionInputs.NONE,
             now,
+            SlotEntry.Origin.TRIGGERED,
             1,
             0);
     Attempt.Result result = calls.call(namespace, delivery);

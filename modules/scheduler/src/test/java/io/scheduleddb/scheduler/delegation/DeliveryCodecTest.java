@@ -43,7 +43,8 @@ class DeliveryCodecTest {
             List.of(),
             false,
             new CallSender.Callback("https://jobs.test/leases/sdbl_1", "{\"page\":2}"),
-            null);
+            null,
+            Instant.ofEpochSecond(86_400));
     ProtoWriter out = new ProtoWriter();
     DeliveryCodec.write(out, sent, SecretCipher.NONE);
     ProtoReader in = new ProtoReader(out.toBytes());

@@ -41,6 +41,7 @@ final class CallbackCall {
     lease.put("job_id", call.jobId());
     lease.put("execution_id", call.id());
     lease.put("scheduled_at", call.scheduledAt().toString());
+    lease.put("moved_from", headers.find("Scheduled-Moved-From"));
     lease.put("attempt", call.attempt());
     lease.put("data", call.payload());
     lease.put("max_log_bytes", AttemptDetails.MAX_BYTES);

@@ -28,6 +28,11 @@ public interface JobContext extends Resumable {
   /** Returns the scheduled time. */
   Instant scheduledAt();
 
+  /** Returns the excluded time that {@code exclude_policy} has moved to the scheduled time. */
+  default Optional<Instant> movedFrom() {
+    return Optional.empty();
+  }
+
   /** Returns the attempt number, starting at 1. */
   int attempt();
 

@@ -54,6 +54,11 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public Optional<Instant> movedFrom() {
+    return lease.instant("moved_from");
+  }
+
+  @Override
   public int attempt() {
     return Math.toIntExact(lease.integer("attempt").orElseThrow());
   }

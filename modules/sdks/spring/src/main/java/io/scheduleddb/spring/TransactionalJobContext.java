@@ -169,6 +169,11 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public Optional<Instant> movedFrom() {
+    return job.movedFrom();
+  }
+
+  @Override
   public int attempt() {
     return job.attempt();
   }

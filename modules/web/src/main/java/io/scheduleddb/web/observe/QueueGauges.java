@@ -1,19 +1,28 @@
 package io.scheduleddb.web.observe;
 
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.QueueService.Details;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The load of each monitored queue.
 final class QueueGauges {
+  private static final Duration COUNT_INTERVAL = Duration.ofSeconds(5);
+  private static final int MAX_RETRYING_QUEUES = 100;
+
   private final DynamicGauges waiting;
   private final DynamicGauges oldest;
   private final DynamicGauges inFlight;
   private final DynamicGauges paused;
   private final DynamicGauges sleeping;
+  private final DynamicGauges retrying;
+  private volatile @Nullable Instant retriesCountedAt;
 
   QueueGauges(MeterFactory meterFactory) {
     waiting =
@@ -36,6 +45,11 @@ final class QueueGauges {
             meterFactory,
             "scheduled_db_queue_sleeping",
             "Executions that wait for a sleep, an event or children");
+    retrying =
+        of(
+            meterFactory,
+            "scheduled_db_queue_retrying",
+            "Executions that wait for the time of their next attempt");
     paused = of(meterFactory, "scheduled_db_queue_paused", "1 if the queue is paused");
   }
 
@@ -52,6 +66,21 @@ final class QueueGauges {
         values(queues, shown -> shown.queue().isLimited(), shown -> shown.load().inFlight()));
     sleeping.show(values(queues, shown -> true, shown -> shown.load().sleeping()));
     paused.show(values(queues, shown -> true, shown -> shown.queue().paused() ? 1 : 0));
+  }
+
+  /// Updates the number of retries. A queue that has nothing else isn't among the monitored ones,
+  /// so this shows the queues with the most retries.
+  void showRetries(ExecutionService executions, Instant now) {
+    Instant last = retriesCountedAt;
+    if (last != null && !now.isBefore(last) && now.isBefore(last.plus(COUNT_INTERVAL))) {
+      return;
+    }
+    retriesCountedAt = now;
+    retrying.show(
+        executions.retryCounts(null).byQueue().entrySet().stream()
+            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+            .limit(MAX_RETRYING_QUEUES)
+            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().doubleValue())));
   }
 
   private static Map<String, Double> values(

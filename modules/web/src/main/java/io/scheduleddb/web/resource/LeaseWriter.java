@@ -25,6 +25,7 @@ public record LeaseWriter(JobService jobs) {
   public void write(GrantedLease lease, JsonBuffer out) {
     out.open('{').name("token").text(lease.token());
     execution(lease.job(), lease.due(), lease.attempt(), out);
+    out.maybeInstant("moved_from", lease.movedFrom());
     out.name("handler").text(lease.handler()).name("fence").number(lease.fence());
     out.name("data").raw(Objects.requireNonNullElse(lease.payload(), "null"));
     out.name("checkpoint").raw(Objects.requireNonNullElse(lease.checkpoint(), "null"));
