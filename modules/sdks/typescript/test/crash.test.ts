@@ -43,9 +43,9 @@ it('an unhandled rejection ends the process as usual, and every running attempt 
   assert.match(stderr, /Error: the mail server refused\n +at /);
   for (const attempt of attempts) {
     assert.equal(attempt?.error_type, 'lease_expired');
-    assert.equal(attempt.error_message, 'the process crashed: Error: the mail server refused');
-    assert.match(attempt.stack_trace?.[1] ?? '', /at .*run /);
-    assert.deepEqual(attempt.log, ['started']);
+    assert.equal(attempt?.error_message, 'the process crashed: Error: the mail server refused');
+    assert.match(attempt?.stack_trace?.[1] ?? '', /at .*run /);
+    assert.deepEqual(attempt?.log, ['started']);
   }
 });
 

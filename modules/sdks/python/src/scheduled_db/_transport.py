@@ -44,7 +44,8 @@ class Transport:
         self.settings = settings
         nodes = [Connections(url.strip(), settings.ca_file) for url in settings.url.split(",")]
         self.cluster = ",".join(sorted(node.url for node in nodes))
-        if not re.fullmatch(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", settings.namespace):
+        # A single hyphen selects all namespaces.
+        if not re.fullmatch(r"-|[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", settings.namespace):
             raise ValueError(
                 f"the namespace, from the option or SCHEDULED_DB_NAMESPACE, is {settings.namespace!r}; "
                 "expected 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end"

@@ -14,7 +14,8 @@ import { problemOf } from './refusals.js';
 export const MAX_TIMEOUT_MS = 86_400_000;
 /** The length of a long poll for a result. It stays below 15 seconds, a common response timeout of proxies. */
 export const WAIT_MS = 10_000;
-const NAMESPACE = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+/** A single hyphen selects all namespaces. */
+const NAMESPACE = /^(-|[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)$/;
 
 export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */

@@ -9,7 +9,7 @@ const USES: (string | symbol)[] = [Symbol.toPrimitive, Symbol.iterator, Symbol.a
 /** Promises and `tryStep` look for these in every value. */
 const PROBES = ['then', '(failed)'];
 
-/** What is stored in place of the value. */
+/** The stored substitute for the value. */
 type UnstoredRecord = { [KEY]: string };
 
 const RECORDS = new WeakMap<object, UnstoredRecord>();

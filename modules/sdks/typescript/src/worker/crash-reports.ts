@@ -1,4 +1,4 @@
-// Tells the server which error has ended the process, so that the interrupted attempts show it.
+// Reports the error that has ended the process, so that the interrupted attempts show it.
 //
 // The listeners only observe: the application's own handlers decide whether the process ends, and Node.js prints the error
 // and chooses the exit code as without them. The reports aren't failures, because nothing shows which job is to blame.

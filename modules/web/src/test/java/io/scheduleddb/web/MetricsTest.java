@@ -228,6 +228,7 @@ final class MetricsTest {
             "scheduled_db_queue_oldest_wait_seconds{queue=\"mail\"}", 90.0,
             "scheduled_db_queue_in_flight{queue=\"mail\"}", 2.0,
             "scheduled_db_queue_in_flight{queue=\"sms\"}", Double.NaN,
+            "scheduled_db_queue_retrying{queue=\"mail\"}", 0.0,
             "scheduled_db_queue_paused{queue=\"mail\"}", 1.0,
             "scheduled_db_queue_paused{queue=\"sms\"}", 0.0,
             "scheduled_db_queues_left_out", 0.0));

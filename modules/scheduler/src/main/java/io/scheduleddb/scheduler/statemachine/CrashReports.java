@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the error that ends a worker's process, which it sends as a heartbeat with a stack trace.
 ///
-/// The worker can't tell which job has caused the error. Failing its attempts would bypass
+/// The worker can't know which job has caused the error. Failing its attempts would bypass
 /// [CrashIsolation], and an ordinary heartbeat would make the expiry look like a slow handler, or
 /// cost a held lease an attempt. So the lease stays unchanged, and its expiry gets the error.
 final class CrashReports {

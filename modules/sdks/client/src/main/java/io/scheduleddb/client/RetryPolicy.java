@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Controls when failed calls are retried. Each setter changes one field of the default policy,
- * which makes 14 attempts over up to three days.
+ * which makes 14 attempts over up to three days. Retries that block a concurrency key last a day.
  *
  * <pre>{@code
  * RetryPolicy policy = new RetryPolicy().giveUpAfter(Duration.ofHours(1)).on("default", "409");

@@ -59,7 +59,7 @@ public final class Gauges {
       latest = reading;
       followers.show(reading.view());
       queues.show(reading);
-      queues.showRetries(parts.services().executions(), reading.at());
+      queues.showRetries(reading, parts.services().executions());
       workers.show(reading, parts.services().leases());
       namespaces.show(parts.services().namespaces());
       calendars.show(parts.services().calendars(), parts.clock().instant());

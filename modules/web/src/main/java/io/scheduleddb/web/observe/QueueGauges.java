@@ -4,6 +4,7 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.QueueService.Details;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -22,7 +23,9 @@ final class QueueGauges {
   private final DynamicGauges paused;
   private final DynamicGauges sleeping;
   private final DynamicGauges retrying;
-  private volatile @Nullable Instant retriesCountedAt;
+  private volatile @Nullable Retries retries;
+
+  private record Retries(Instant at, Map<String, Integer> byQueue) {}
 
   QueueGauges(MeterFactory meterFactory) {
     waiting =
@@ -69,18 +72,27 @@ final class QueueGauges {
   }
 
   /// Updates the number of retries. A queue that has nothing else isn't among the monitored ones,
-  /// so this shows the queues with the most retries.
-  void showRetries(ExecutionService executions, Instant now) {
-    Instant last = retriesCountedAt;
-    if (last != null && !now.isBefore(last) && now.isBefore(last.plus(COUNT_INTERVAL))) {
-      return;
+  /// so this adds the queues with the most retries.
+  void showRetries(NodeReading reading, ExecutionService executions) {
+    Map<String, Integer> counts = retryCounts(executions, reading.at());
+    List<Details> queues = reading.queues().items();
+    Map<String, Double> shown =
+        new HashMap<>(
+            values(queues, _ -> true, each -> counts.getOrDefault(each.queue().name(), 0)));
+    counts.entrySet().stream()
+        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+        .limit(MAX_RETRYING_QUEUES)
+        .forEach(each -> shown.put(each.getKey(), each.getValue().doubleValue()));
+    retrying.show(shown);
+  }
+
+  private Map<String, Integer> retryCounts(ExecutionService executions, Instant now) {
+    Retries last = retries;
+    if (last == null || now.isBefore(last.at) || !now.isBefore(last.at.plus(COUNT_INTERVAL))) {
+      last = new Retries(now, executions.retryCounts(null).byQueue());
+      retries = last;
     }
-    retriesCountedAt = now;
-    retrying.show(
-        executions.retryCounts(null).byQueue().entrySet().stream()
-            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-            .limit(MAX_RETRYING_QUEUES)
-            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().doubleValue())));
+    return last.byQueue;
   }
 
   private static Map<String, Double> values(
