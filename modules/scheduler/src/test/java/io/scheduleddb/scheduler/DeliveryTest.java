@@ -104,7 +104,7 @@ class DeliveryTest {
 
   @Test
   void doesNotRetryARejectedCall() {
-    simulation.receiver = _ -> status(404);
+    simulation.receiver = _ -> status(400);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(1, simulation.arrivals("a").size());

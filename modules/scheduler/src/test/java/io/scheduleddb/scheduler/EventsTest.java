@@ -67,7 +67,7 @@ class EventsTest {
   @Tag("extended")
   void aDeadReceiverDoesNotFloodTheLog() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.receiver = _ -> new Response(404, Duration.ofMillis(3));
+      simulation.receiver = _ -> new Response(400, Duration.ofMillis(3));
       for (int i = 0; i < 1_000; i++) {
         simulation.post(JobSamples.once("j" + i, in(5)));
       }

@@ -26,7 +26,7 @@ class PauseAfterFailuresTest {
       Policies policies =
           new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, null, 1);
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(2), in(0), policies, Bounds.NONE));
-      simulation.receiver = _ -> new Response(404, Duration.ofMillis(1_500));
+      simulation.receiver = _ -> new Response(400, Duration.ofMillis(1_500));
       simulation.advance(Duration.ofSeconds(3));
 
       // The failure at 3.5 s is applied at 4.5 s, after the next execution has become due.

@@ -172,7 +172,6 @@ class RetrySummaryTest {
         ChronoUnit.valueOf(summary.group(4).toUpperCase(Locale.ROOT) + "S").getDuration();
     Duration span = unit.multipliedBy(Long.parseLong(summary.group(3)));
     assertTrue(run.span().compareTo(span.plus(unit.dividedBy(2))) <= 0, what);
-    // Full jitter can remove all of five quick backoffs.
     assertTrue(span.toSeconds() <= 30 || run.span().multipliedBy(3).compareTo(span) >= 0, what);
   }
 
@@ -213,35 +212,5 @@ class RetrySummaryTest {
                 .set(JobSchema.FIXED_DELAY, fixedDelay));
     assertEquals(1, (double) length.minus(run.span()).toSeconds(), 1);
     assertTrue(run.summary.endsWith(DurationText.approximate(length)), run.summary);
-  }
-
-  private String warnings(JobValues fields) {
-    JobValues job = fields.set(JobSchema.WEBHOOK_URL, "http://localhost/a");
-    JobDraft draft = new JobDraft(job, null, null, NamespaceName.DEFAULT);
-    return String.join(" ", simulation.<List<String>>ask(jobs -> jobs.warnings(draft)));
-  }
-
-  private static JobValues attempts(long count) {
-    return new JobValues().set(JobSchema.DELAY, Duration.ZERO).set(JobSchema.MAX_ATTEMPTS, count);
-  }
-
-  @Test
-  void moreAttemptsThatGiveUpSoonerWarnWithBothDurations() {
-    assertEquals(
-        "retry.max_attempts of 20 gives up within 59 minutes, but the default keeps trying for up to 3 days; remove it, or set retry.give_up_after instead",
-        warnings(attempts(20)));
-    JobValues nightly =
-        attempts(14).set(JobSchema.DELAY, null).set(JobSchema.CRON_EXPRESSION, "0 3 * * *");
-    assertTrue(warnings(nightly).contains("for up to 1 day"), warnings(nightly));
-    assertEquals("", warnings(attempts(13)));
-    assertEquals("", warnings(attempts(20).set(JobSchema.MAX_BACKOFF, Duration.ofMinutes(1))));
-    assertEquals("", warnings(attempts(20).set(JobSchema.CONCURRENCY_KEY, "key")));
-  }
-
-  @Test
-  void theShortDefaultNamesItsRemedy() {
-    Run run = fail(new JobValues().set(JobSchema.CONCURRENCY_KEY, "key"));
-    assertEquals("5 attempts over 15 seconds", run.summary);
-    assertTrue(String.valueOf(run.execution.reason()).endsWith("set retry.give_up_after"));
   }
 }

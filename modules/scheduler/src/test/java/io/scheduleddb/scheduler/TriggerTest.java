@@ -153,7 +153,7 @@ class TriggerTest {
 
   @Test
   void aFinishedJobIsDeliveredAgain() {
-    simulation.receiver = _ -> new SimulatedCallSender.Response(404, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCallSender.Response(400, Duration.ofMillis(1));
     simulation.apply(JobSamples.once("a", in(1)));
     simulation.advance(seconds(1));
     assertEquals(JobStatus.FAILED, simulation.job("a").status());

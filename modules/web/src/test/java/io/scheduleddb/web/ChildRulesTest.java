@@ -35,10 +35,11 @@ final class ChildRulesTest {
       quoteCharacter = '"',
       value = {
         "{'order':'fair'} | 9 't'",
-        "{'order':'fair','key_concurrency':2} | 9 -",
+        "{'order':'fair','key_concurrency':2} | 9 't'",
+        "{'order':'fair','key_concurrency':2,'key_backoff':'hold'} | 9 -",
         "{} | 9 -"
       })
-  void aChildInheritsThePriorityAndAnUnlimitedKey(String queue, String expected) {
+  void aChildInheritsThePriorityAndAKeyThatKeepsNoOrder(String queue, String expected) {
     http.send(201, "PUT", "/queues/q", queue);
     JsonObject parent = worker.start("parent", ",'priority':9,'concurrency_key':'t'");
 

@@ -41,7 +41,7 @@ final class ExecutionEndpointsTest {
     admin.expect(201, "PUT", "/queues/held", "{'paused':true}");
     scheduler.callsTake("http://a.test/running", Duration.ofSeconds(20));
     create("done", 200, "'labels':{'team':'a'}");
-    create("failed", 404, "'labels':{'team':'b'}");
+    create("failed", 400, "'labels':{'team':'b'}");
     create("retrying", 500, RETRY + ",'labels':{'team':'a'}");
     create("waiting", 200, "'queue':'held'");
     create("running", 200, RETRY);
@@ -109,10 +109,10 @@ final class ExecutionEndpointsTest {
     assertEquals(List.of("retrying:retrying"), list("status=all&job=retrying"));
     assertEquals(
         List.of("retrying:retrying", "failed:failed"), list("status=all&error_type=http_error"));
-    assertEquals(List.of("failed:failed"), list("status=all&error=STATUS+404"));
+    assertEquals(List.of("failed:failed"), list("status=all&error=STATUS+400"));
     assertEquals(List.of(), list("status=all&to=" + NOW));
     admin.expect(200, "POST", "/executions/redeliver?dry_run&error=500", "", "'taken':0");
-    admin.expect(200, "POST", "/executions/redeliver?dry_run&error=404", "", "'taken':1");
+    admin.expect(200, "POST", "/executions/redeliver?dry_run&error=400", "", "'taken':1");
     admin.expect(400, "POST", "/executions/redeliver?status=open", "");
     admin.expect(
         400,
@@ -280,7 +280,7 @@ final class ExecutionEndpointsTest {
         "POST",
         "/jobs",
         "{'id':'j','cron_expression':'*/10 * * * *','overlap_policy':'queue','webhook_url':'http://a.test',"
-            + RETRY
+            + RETRY.replace("{", "{'until_next_execution':false,")
             + "}");
     scheduler.advance(Duration.ofMinutes(17));
     admin.expect(200, "GET", "/executions?status=waiting", "", "'waiting_for':'earlier_execution'");

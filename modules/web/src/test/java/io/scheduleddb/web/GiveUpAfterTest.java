@@ -143,10 +143,9 @@ final class GiveUpAfterTest {
   void itCanBeAddedToAJobThatWasRead() {
     worker.create("a", ",'concurrency_key':'k'");
     String job = http.get("/jobs/a").toString();
-    assertHas(
-        "within 1 day",
-        summaryAfter("PUT", job.replace("\"retry\":{", "\"retry\":{'give_up_after':'1d',")));
-    assertHas("within 1 day", summaryAfter("PUT", http.get("/jobs/a").toString()));
+    String edited = job.replace("\"give_up_after\":\"PT24H\"", "'give_up_after':'9d'");
+    assertHas("within 9 days", summaryAfter("PUT", edited));
+    assertHas("within 9 days", summaryAfter("PUT", http.get("/jobs/a").toString()));
   }
 
   @Test

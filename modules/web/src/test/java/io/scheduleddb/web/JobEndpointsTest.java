@@ -26,8 +26,8 @@ final class JobEndpointsTest {
       "\"id\":\"a\",\"type\":\"one_time\",\"timestamp\":\"2030-01-01T00:00:00.000Z\","
           + "\"misfire_policy\":\"fire_all\",\"webhook_url\":\"http://h/x\","
           + "\"webhook_method\":\"POST\",\"webhook_body\":\"envelope\",\"timeout\":\"PT30S\","
-          + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":2,"
-          + "\"max_backoff\":\"PT5M\",\"jitter\":\"full\"},\"delivery\":\"at_least_once\"";
+          + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
+          + "\"max_backoff\":\"PT24H\",\"jitter\":\"full\"},\"delivery\":\"at_least_once\"";
   private static final String STATE =
       "\"created_at\":\"2026-01-02T03:04:05.006Z\",\"updated_at\":\"2026-01-02T03:04:05.006Z\",";
   private static final String ONCE_JOB =
@@ -103,8 +103,8 @@ final class JobEndpointsTest {
             + "\"webhook_url\":\"https://h:8443/x?y=z\",\"webhook_method\":\"PUT\","
             + "\"webhook_headers\":{\"Authorization\":\"Bearer t\",\"X-B\":\"é\"},"
             + "\"webhook_body\":\"raw\",\"payload\":[1.0,1e400],\"timeout\":\"PT1M30S\","
-            + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":2,"
-            + "\"max_backoff\":\"PT5M\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
+            + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
+            + "\"max_backoff\":\"PT24H\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
             + "\"labels\":{\"team/x\":\"A \\\"b\\\"\",\"z\":\"1\"},"
             + "\"description\":\"Tägliches\","
             + "\"cron_normalized\":\"0 9 * * 1-5\",\"dst_gap\":\"run_after\","
@@ -193,7 +193,7 @@ final class JobEndpointsTest {
         "{\"job\":{"
             + ONCE_SPEC.replace("\"a\"", "\"z\"")
             + "},\"next\":[\"2030-01-01T00:00:00.000Z\"],"
-            + "\"retry_summary\":\"5 attempts over 15 seconds\"}",
+            + "\"retry_summary\":\"5 attempts over 40 seconds\"}",
         preview.body());
     assertEquals(404, server.get("/jobs/z").statusCode());
     assertEquals(400, server.post("/jobs?dry_run=yes", ONCE).statusCode());
@@ -382,7 +382,7 @@ final class JobEndpointsTest {
             + "\"local_time\":\"2026-01-02T00:00:00.000-05:00\"},"
             + "{\"scheduled_at\":\"2026-01-03T05:00:00.000Z\","
             + "\"local_time\":\"2026-01-03T00:00:00.000-05:00\"}],"
-            + "\"retry_summary\":\"5 attempts over 15 seconds\"}",
+            + "\"retry_summary\":\"5 attempts over 40 seconds\"}",
         server.get("/jobs/b/next?count=2").body());
     assertEquals(
         "{\"slots\":[{\"start\":\"2030-01-01T00:00:00.000Z\",\"end\":\"2030-01-01T00:00:10.000Z\","

@@ -79,13 +79,6 @@ final class KeySettingsTest {
   }
 
   @Test
-  void rejectsASettingWithoutTheOneThatItNeeds() {
-    assertRejected("{'key_backoff':'release'}", "/key_backoff release requires order: fair");
-    assertQuiet(TENANTS);
-    assertRejected("{'order':'oldest'}", "/key_backoff release requires order: fair");
-  }
-
-  @Test
   void keepsAnOverrideWithoutALimitForTheOtherKeys() {
     assertQuiet(TENANTS);
     JsonObject before = override("{'acme':{'concurrency':20,'rate':{'starts':50,'per':'1s'}}}");
@@ -111,40 +104,25 @@ final class KeySettingsTest {
   }
 
   @Test
+  void keyBackoffIsShownOnlyIfItIsStated() {
+    assertQuiet("{'key_concurrency':2}");
+    assertEquals("-", at(http.get("/queues/crm"), "/key_backoff"));
+    for (String value : List.of("'hold'", "'release'")) {
+      assertQuiet("{'key_backoff':" + value + "}");
+      assertEquals(value, at(http.get("/queues/crm"), "/key_backoff"));
+    }
+  }
+
+  @Test
   void aKeyRateAloneShowsTheCommandForTenants() {
     assertWarns(
         "{" + RATE + "}",
-        "scheduled-db queues set crm --order fair --key-concurrency 2 --key-rate 5/s --key-backoff release");
+        "scheduled-db queues set crm --order fair --key-concurrency 2 --key-rate 5/s");
     assertQuiet("{'concurrency':3}");
-    assertWarns("{'key_rate':{'per':'90m','burst':7}}", "--key-rate 5/1h30m --key-burst 7 --key-b");
-    assertWarns("{'order':'fair','key_rate':{'per':'1m','burst':null}}", "--key-rate 5/m --key-b");
+    assertWarns("{'key_rate':{'per':'90m','burst':7}}", "--key-rate 5/1h30m --key-burst 7");
+    assertWarns("{'order':'fair','key_rate':{'per':'1m','burst':null}}", "--key-rate 5/m\"");
     assertQuiet("{'key_rate':{'starts':6},'key_concurrency':1}");
     assertEquals(1, warnings("PUT", "/queues/other", "{" + RATE + "}").size());
     assertEquals(List.of(), warnings("PUT", "/queues/fair", "{'order':'fair'," + RATE + "}"));
-  }
-
-  @Test
-  void limitedKeysInAFairQueueNameTheSettingThatKeepsTheRetries() {
-    assertWarns("{'order':'fair','key_concurrency':2}", "set key_backoff to release");
-    assertQuiet("{'key_concurrency':0}");
-    assertQuiet("{'key_concurrency':2,'key_backoff':'hold'}");
-  }
-
-  @Test
-  void aChangeOfKeyBackoffCountsTheJobsThatKeepTheirRetries() {
-    create("a", ",'concurrency_key':'acme'");
-    create("b", ",'concurrency_key':'other'");
-    create("own-policy", ",'concurrency_key':'acme','retry':{'max_attempts':9}");
-    create("holding", ",'concurrency_key':'acme','hold_key':true");
-    create("without-key", "");
-    create("cancelled", ",'concurrency_key':'acme'");
-    http.send(200, "POST", "/jobs/cancelled/cancel", "");
-    assertWarns(TENANTS, "\"2 unfinished jobs keep the short retry policy");
-    assertQuiet(TENANTS);
-
-    // This server's operator has configured five attempts, so the job spells out the default.
-    String standard = "'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'1d'}";
-    create("later", ",'concurrency_key':'acme'," + standard);
-    assertWarns("{'key_backoff':'hold'}", "\"1 unfinished job keeps the default retry policy");
   }
 }

@@ -59,21 +59,23 @@ class PolicyPatchTest {
   }
 
   @Test
+  void retriesThatContinuePastTheNextExecutionSurviveAPatchAndAReadJob() {
+    server.create("a", HOURLY + DEFAULT_RETRY);
+    patch("{'retry':{'until_next_execution':false}}");
+    patch("{'description':'unrelated'}");
+
+    server.admin.expect(
+        200, "PUT", "/jobs/a", server.get("/jobs/a"), "'until_next_execution':false");
+    assertHas("'max_attempts':14", server.get("/jobs/a"));
+    patch("{'retry':{'until_next_execution':null}}");
+    assertFalse(server.get("/jobs/a").contains("until_next_execution"));
+  }
+
+  @Test
   void anOverlapPolicyKeepsTheRuleForTriggeredRuns() {
     server.create("first", HOURLY);
     server.create("a", "'after':['first'],'triggered_runs':'skip'");
     patch("{'overlap_policy':'skip'}");
     assertHas("'triggered_runs':'skip'", server.get("/jobs/a"));
-  }
-
-  @Test
-  void editingOneFieldOfTheResponseIsLikeAPatch() {
-    server.create("a", HOURLY + DEFAULT_RETRY);
-    String edited = server.get("/jobs/a").replace("'max_attempts':14", "'max_attempts':13");
-    for (int i = 0; i < 2; i++) {
-      server.admin.expect(200, "PUT", "/jobs/a", edited, "'until_next_execution':true");
-    }
-    patch("{'retry':{'until_next_execution':null}}");
-    assertFalse(server.get("/jobs/a").contains("until_next_execution"));
   }
 }

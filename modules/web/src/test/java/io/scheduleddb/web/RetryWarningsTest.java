@@ -33,7 +33,7 @@ class RetryWarningsTest {
 
   @Test
   void aDryRunHasThePolicyInWords() {
-    assertHas("5 attempts over 15 seconds", preview(ONCE, "'max_attempts':5").body());
+    assertHas("5 attempts over 40 seconds", preview(ONCE, "'max_attempts':5").body());
     assertHas(
         "attempts within 1 hour, or until the next scheduled time",
         preview(HOURLY, "'max_attempts':100,'max_age':'1h','until_next_execution':true").body());
@@ -68,13 +68,9 @@ class RetryWarningsTest {
   @Test
   void followingTheAdviceEndsTheWarnings() {
     String week = "'max_age':'7d'";
-    assertHas(
-        "max_attempts to 100, multiplier to 2 and max_backoff to PT7H",
-        warnings(ONCE, week + ",'max_attempts':9"));
+    assertHas("remove the other timing fields", warnings(ONCE, week + ",'max_attempts':9"));
     assertEquals("", warnings(ONCE, week));
-    String advised = week + ",'max_attempts':100,'multiplier':2,'max_backoff':'PT7H'";
-    assertEquals("", warnings(ONCE, advised));
-    assertHas("within 7 days", preview(ONCE, advised).body());
+    assertHas("within 7 days", preview(ONCE, week).body());
     String stops = "'max_attempts':100,'max_age':'2h','until_next_execution':";
     assertHas("to false and overlap_policy to allow", warnings(HOURLY, stops + "true"));
     assertEquals("", warnings(HOURLY + ",'overlap_policy':'allow'", stops + "false"));
@@ -102,9 +98,10 @@ class RetryWarningsTest {
   @Test
   void retriesThatCanSkipLaterRunsWarn() {
     String slow = "'max_attempts':10,'initial_backoff':'30s','max_backoff':'1h'";
-    assertHas("(10 attempts over 3 hours) can make the job skip", warnings(HOURLY, slow));
-    assertEquals("", warnings(HOURLY, slow + ",'until_next_execution':true"));
-    assertEquals("", warnings(HOURLY + ",'overlap_policy':'allow'", slow));
+    String continuing = slow + ",'until_next_execution':false";
+    assertHas("(10 attempts over 5 hours) can make the job skip", warnings(HOURLY, continuing));
+    assertEquals("", warnings(HOURLY, slow));
+    assertEquals("", warnings(HOURLY + ",'overlap_policy':'allow'", continuing));
     assertEquals("", warnings(HOURLY, "'max_attempts':3"));
     assertEquals("", warnings(ONCE, slow));
   }
@@ -134,22 +131,5 @@ class RetryWarningsTest {
     assertHas("5 attempts over", summaryAfter("PATCH", "keyed", "{'retry':{'max_age':null}}"));
     server.create("chosen", ONCE + ",'retry':{'max_attempts':3}");
     assertHas("3 attempts over", summaryAfter("PATCH", "chosen", "{'retry':{'max_age':'1h'}}"));
-  }
-
-  @Test
-  void aRepeatedDeclarationKeepsThePolicyOfRelease13AndWarns() {
-    String fields = HOURLY + ",'concurrency_key':'k','retry':{'max_age':";
-    server.create("old", fields + "'20m','max_attempts':5}");
-    String same = job("old", fields + "'20m'}");
-    assertHas("5 attempts over", summaryAfter("PUT", "old", same));
-    assertHas(
-        "reached",
-        server
-            .admin
-            .expect(200, "PUT", "/jobs/old", same)
-            .headers()
-            .allValues("Warning")
-            .toString());
-    assertHas("within 21 minutes", summaryAfter("PUT", "old", job("old", fields + "'21m'}")));
   }
 }

@@ -68,7 +68,10 @@ public final class RetryRules {
       // repeated.
       return spent ? new Verdict.Final(Outcome.UNKNOWN) : new Verdict.Retry(result.endedAt());
     }
-    boolean isBrief = spec.retry().on().includesBriefly(error, result.httpStatus());
+    // A notification with a wrong URL fails at once, so that its corrected rule gets it instead.
+    boolean isBrief =
+        spec.retry().on().includesBriefly(error, result.httpStatus())
+            && !spec.id().isNotification();
     if (spent
         || !(ThrottledReceivers.isReported(result)
             || isBrief

@@ -170,7 +170,7 @@ final class HealthHistory implements SimulationObserver {
       subject.promise.succeeded(cluster.now());
       return new Response(200, LATENCY);
     }
-    return new Response(episode == Episode.PERMANENT_FAILURES ? 404 : 503, LATENCY);
+    return new Response(episode == Episode.PERMANENT_FAILURES ? 400 : 503, LATENCY);
   }
 
   private Response notified(CallSender.Delivery call) {

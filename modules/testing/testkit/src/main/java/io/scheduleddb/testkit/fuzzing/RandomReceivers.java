@@ -53,7 +53,7 @@ final class RandomReceivers {
       return new Response(200, Duration.between(cluster.now(), recovery));
     }
     return switch (random.nextInt(14)) {
-      case 0 -> new Response(hasToken ? 401 : 404, millis(3));
+      case 0 -> new Response(hasToken ? 401 : url.hashCode() % 2 == 0 ? 400 : 404, millis(3));
       case 1 -> new Response(503, millis(random.nextInt(1_000)));
       case 2 -> new Response(429, millis(5), millis(random.nextInt(8_000)));
       case 3 -> new Response(0, Duration.ofDays(1));

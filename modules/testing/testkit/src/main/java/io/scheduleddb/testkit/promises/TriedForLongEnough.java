@@ -74,7 +74,7 @@ final class TriedForLongEnough extends Promise {
     RetryPolicy policy = spec.retry();
     // No history lasts as long as the hour for which a 404 is retried.
     boolean isTransient =
-        (result.httpStatus() == 404
+        ((result.httpStatus() == 404 && !spec.id().isNotification())
                 || (result.httpStatus() == 401 && spec.target().proof().oauth() != null))
             && policy.on().causes().contains(RetryOn.USUAL);
     boolean isFinal =
