@@ -48,10 +48,6 @@ final class KeySettingsTest {
     assertEquals(List.of(), warnings("PATCH", "/queues/crm", patch));
   }
 
-  private void create(String id, String more) {
-    http.send(201, "PUT", "/jobs/" + id, "{'delay':'1h','queue':'crm','handler':'h'" + more + "}");
-  }
-
   @Test
   void aPatchMergesOverridesByKeyAndPart() {
     assertQuiet(TENANTS);

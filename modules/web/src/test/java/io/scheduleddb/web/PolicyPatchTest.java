@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A patch changes what it names.
@@ -48,11 +49,21 @@ class PolicyPatchTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{'concurrency_key':'k'}", "{'fixed_delay':'5m'}"})
-  void onlyTheDefaultPolicyFollowsAKeyOrAFixedDelay(String change) {
-    server.create("a", HOURLY + DEFAULT_RETRY);
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "{'concurrency_key':'k'} | 'give_up_after':'PT24H' | {'concurrency_key':null}",
+        "{'fixed_delay':'20m'} | 'max_backoff':'PT20M' | {'cron_expression':'0 * * * *'}"
+      })
+  void onlyOmittedFieldsFollowAKeyOrAFixedDelay(String change, String derived, String undo) {
+    server.create("a", HOURLY);
     patch(change);
-    assertHas("'max_attempts':5", server.get("/jobs/a"));
+    assertHas(derived, server.get("/jobs/a"));
+    patch(undo);
+    assertHas("'retry':{'max_attempts':5", server.get("/jobs/a"));
+    assertHas("'max_backoff':'PT24H'", server.get("/jobs/a"));
+
     server.admin.expect(200, "PUT", "/jobs/a", job("a", HOURLY + ",'retry':{'max_attempts':9}"));
     patch(change);
     assertHas("'max_attempts':9", server.get("/jobs/a"));

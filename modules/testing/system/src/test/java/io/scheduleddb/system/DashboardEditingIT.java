@@ -263,7 +263,7 @@ class DashboardEditingIT {
 
   @Test
   void aNotificationRuleSurvivesEditingAndItsFailureIsShown() throws Exception {
-    node.receiver.on("/gone", Behavior.status(404));
+    node.receiver.on("/gone", Behavior.status(400));
     String rule =
         "{\"url\":\"%s\",\"format\":\"slack\",\"headers\":{\"X-Team\":\"a\"},\"after\":1}"
             .formatted(node.receiver.url("/gone"));

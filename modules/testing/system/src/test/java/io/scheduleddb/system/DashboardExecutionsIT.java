@@ -129,7 +129,7 @@ class DashboardExecutionsIT {
 
   @Test
   void theDependencyGraphFollowsARunAndARedelivery() throws Exception {
-    node.receiver.on("/transform", Behavior.status(404));
+    node.receiver.on("/transform", Behavior.status(400));
     node.create("extract", "\"manual\":true", "/extract");
     node.create("transform", "\"after\":[\"extract\"]", "/transform");
     browser.open("jobs/new").type("ID", "load").click("After jobs");
