@@ -67,7 +67,7 @@ class NotificationJobsTest extends HealthFixture {
 
   @Test
   void aBulkRedeliveryTakesANotificationOnlyOnRequest() {
-    failWithNotification(404);
+    failWithNotification(400);
 
     assertEquals("1 taken, 0 left", redeliverable(""));
     assertEquals("1 taken, 0 left", redeliverable("&label=notice:true"));

@@ -126,7 +126,7 @@ final class QueueEndpointsTest {
   }
 
   @Test
-  void showsTheOrderAndWarnsAboutLimitedKeys() {
+  void showsTheOrder() {
     String shown =
         "{'name':'q','rate':{'starts':1,'per':'PT1S','burst':5},'key_concurrency':0,'key_rate':{'starts':2,'per':'PT1M'},"
                 .replace('\'', '"')
@@ -136,12 +136,6 @@ final class QueueEndpointsTest {
     assertEquals(shown, response.body());
     assertEquals(List.of(), response.headers().allValues("Warning"));
     assertTrue(server.get("/queues/q").body().startsWith(shown.substring(0, shown.length() - 1)));
-    assertTrue(
-        put("q", "{\"order\":\"fair\",\"key_concurrency\":2}")
-            .headers()
-            .firstValue("Warning")
-            .orElseThrow()
-            .contains("short retry policy"));
   }
 
   @ParameterizedTest

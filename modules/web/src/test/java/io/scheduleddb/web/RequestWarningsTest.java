@@ -190,7 +190,7 @@ final class RequestWarningsTest {
   @Test
   void settingsAndPeriodsThatApplyToNothingWarn() {
     String once = "{'delay':'0s','delivery':'at_most_once'," + TARGET;
-    assertWarns("never retried", 201, "POST /jobs", once + ",'retry':{'max_attempts':5}}");
+    assertWarns("never retried", 201, "POST /jobs", once + ",'retry':{'max_attempts':6}}");
     assertQuiet(201, "POST /jobs", once + "}");
     assertWarns(
         "has no effect", 201, "PUT /jobs/a", CRON.replace("{", "{'exclude_policy':'next_day',"));

@@ -448,7 +448,7 @@ final class ResumableExecutionsTest {
       parent = take();
     }
     worker.report(200, parent, "children", children(1, ""));
-    worker.report(200, parent, "children", children(2, ",'retry':{'max_attempts':100}"));
+    worker.report(200, parent, "children", children(2, ",'retry':{'until_next_execution':false,'max_attempts':99}"));
     worker.report(200, parent, "suspend", GROUP);
     for (int minute = 1; minute < 60; minute++) {
       worker.advance(60);
@@ -457,6 +457,6 @@ final class ResumableExecutionsTest {
     assertEquals(
         "1 1",
         at(steps(parent), "/steps/0/failed", "/steps/0/open"),
-        "the child with its own policy keeps retrying");
+        "the child without until_next_execution keeps retrying");
   }
 }

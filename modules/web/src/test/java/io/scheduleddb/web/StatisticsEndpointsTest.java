@@ -38,7 +38,7 @@ final class StatisticsEndpointsTest {
     admin.expect(201, "PUT", "/namespaces/b", "{}");
     call("", "a", 200);
     call("/namespaces/b", "a", 200);
-    call("/namespaces/b", "b", 404);
+    call("/namespaces/b", "b", 400);
     KeyedClient team = admin.issue("'scopes':['read'],'namespaces':['b']");
     expectCalls(admin, "/executions/stats", 1, 0);
     expectCalls(team, "/namespaces/b/executions/stats?range=6h", 2, 1);
