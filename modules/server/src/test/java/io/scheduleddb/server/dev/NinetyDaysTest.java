@@ -59,7 +59,7 @@ class NinetyDaysTest {
         4,
         () -> shop.areStatementsReady = false,
         () -> shop.areStatementsReady = true);
-    incident("payouts", 2, 4, shop::startAudit, () -> shop.cli("jobs", "cancel", "audit"));
+    incident("payouts", 1, 3, this::blockPayouts, () -> shop.cli("jobs", "cancel", "audit"));
     // The dependent job has the same destination, so only its predecessor is reported.
     incident("export", 1, 4, () -> shop.stop("data"), () -> shop.deploy("data"));
 
@@ -70,6 +70,12 @@ class NinetyDaysTest {
         () -> shop.snapshotTime = Duration.ofHours(36),
         () -> shop.snapshotTime = Duration.ZERO);
     incident("backup", 1, 4, () -> shop.stop("ops"), () -> shop.deploy("ops"));
+  }
+
+  /// The key's holder is reported after an hour, before the schedule has lost a time.
+  private void blockPayouts() {
+    shop.startAudit();
+    days(1, "overdue audit");
   }
 
   private void failures() {
