@@ -4,7 +4,7 @@ export interface Preview {
   /** The job, without its status, timestamps and revision. For a replacement, it shows the current retry or sleep */
   job: Record<string, unknown>;
   next: string[];
-  /** The attempts that the next execution would get if each failed at once, such as `5 attempts over 15 seconds` */
+  /** The attempts that the next execution would get if each failed at once, such as `5 attempts over 40 seconds` */
   retry_summary?: string;
 }
 
@@ -273,8 +273,8 @@ export interface JobRequest {
   dst_gap?: 'run_after' | 'skip';
   /**
    * Whether a cron expression or calendar interval runs once (the first time) or twice for a local time that a daylight
-   * saving time transition repeats. The default is `once`, or `twice` for a cron expression whose hour field begins
-   * with `*` or `0/`
+   * saving time transition repeats. The default is `once`, or `twice` for a cron expression whose hour field covers
+   * every hour, or begins with `*`, `0/` or `0-23/`
    */
   dst_overlap?: 'once' | 'twice';
   /** The earliest time for which an execution is scheduled */
@@ -322,18 +322,18 @@ export interface JobRequest {
   queue?: string;
   /**
    * Among the jobs that are waiting in a queue, those with a higher priority start first. One level is equivalent to
-   * ten seconds of waiting. Default: `5`
+   * ten seconds of waiting. Default: `14`
    */
   priority?: number;
   /**
    * Jobs with the same queue and key run in order of scheduled time, one at a time or up to the queue's
-   * `key_concurrency`. A failing job blocks the others until its last attempt, unless the queue has `key_backoff:
-   * release`
+   * `key_concurrency`. With a limit of one, an execution holds the key until its outcome. Any other limit counts only
+   * running work
    */
   concurrency_key?: string;
   /**
-   * If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own
-   * descendants. Otherwise, waits release the key. Requires `handler`
+   * Whether an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own
+   * descendants. The default is `true` for a key with a limit of one. Requires `handler`
    */
   hold_key?: boolean;
   /**
@@ -846,8 +846,8 @@ export interface Queue {
   key_concurrency: number;
   key_rate?: QueueRate;
   /**
-   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
-   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   * Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is
+   * held, and any other is released
    */
   key_backoff?: string;
   /** The limits of up to 100 concurrency keys, by key */
@@ -912,8 +912,8 @@ export interface QueueRequest {
   key_concurrency?: number;
   key_rate?: QueueRate;
   /**
-   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
-   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   * Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is
+   * held, and any other is released
    */
   key_backoff?: 'hold' | 'release';
   /** The limits of up to 100 concurrency keys, by key */
@@ -949,8 +949,8 @@ export interface QueueSettings {
   key_concurrency: number;
   key_rate?: QueueRate;
   /**
-   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
-   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   * Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is
+   * held, and any other is released
    */
   key_backoff?: string;
   /** The limits of up to 100 concurrency keys, by key */
@@ -1397,47 +1397,46 @@ export interface OAuth2Credentials {
 /**
  * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
  * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
- * scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets the short policy:
- * five attempts within 15 seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose
- * the attempts or the backoffs, the other fields come from the short policy
+ * scheduled time. A job whose retries hold its `concurrency_key` keeps trying for a day, with shorter backoffs. The
+ * fields that you omit keep their defaults
  */
 export interface RetryRequest {
   /**
    * How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that
-   * long. Range: 1 s to 365 days
+   * long. The default is `1d` for a job that holds a `concurrency_key` between attempts. Range: 1 s to 365 days
    */
   give_up_after?: string;
   /**
-   * The maximum number of attempts, including the first. Without `give_up_after`, setting it selects the backoffs of
-   * the short policy, so five attempts last only 15 seconds. Default: `14`, or `5` in the short policy
+   * The maximum number of attempts, including the first. If omitted, it is raised as far as the time limit or short
+   * backoffs require. Default: `5`
    */
   max_attempts?: number;
   /** The delay before the first retry. At most 24 h. Default: `1s` */
   initial_backoff?: string;
-  /** The factor by which the backoff grows after each retry. Default: `3`, or `2` in the short policy */
+  /** The factor by which the backoff grows after each retry. Default: `3` */
   multiplier?: number;
-  /** The maximum delay between attempts. At most 30 days. Default: `24h`, or `5m` in the short policy */
+  /**
+   * The maximum delay between attempts. If omitted, it is lower for a job that holds a `concurrency_key` or has a
+   * `fixed_delay`. At most 30 days. Default: `24h`
+   */
   max_backoff?: string;
   /**
-   * `full` or `true`: wait a random time up to the backoff, and at least half of it if retries stop at the next
-   * execution. `none` or `false`: wait exactly the backoff. Default: `full`
+   * `full` or `true`: shorten each backoff randomly by up to half. `none` or `false`: wait exactly the backoff.
+   * Default: `full`
    */
   jitter?: 'full' | 'none' | boolean;
   /**
-   * No retry is due later than this after the scheduled time, even if the job started late. Alone, it makes the job
-   * keep trying until then. With `misfire_max_age`, no retry starts later either. At most 10 years
+   * No retry is due later than this after the scheduled time, even if the job started late. The job keeps trying until
+   * then. With `misfire_max_age`, no retry starts later either. At most 10 years
    */
   max_age?: string;
   /**
    * The failures to retry; any other failure is final. Accepts status codes (`404`), status classes (`5xx`), status
    * ranges (`500-504`) and error types. `default` means `timeout`, `connection_error`, `dns_error`, `tls_error`,
-   * `unknown`, `lease_expired`, `work_failed`, 408, 425, 429 and `5xx`
+   * `unknown`, `lease_expired`, `work_failed`, 408, 425, 429, `5xx`, and 404 for an hour
    */
   on?: string[] | string | number | (string | number)[];
-  /**
-   * If `true`, retries stop at the job's next scheduled time, and jitter shortens a backoff by at most half. The
-   * default policy always works like this
-   */
+  /** If `true`, the default, retries stop at the job's next scheduled time */
   until_next_execution?: boolean;
   /**
    * If `true`, an attempt that a worker stops for its shutdown is repeated even with `max_attempts: 1`. With more
@@ -1497,7 +1496,7 @@ export interface RetryPolicy {
   max_age?: string;
   /** Omitted if the default applies */
   on?: string[];
-  /** Omitted for the default policy */
+  /** Omitted if `true` */
   until_next_execution?: boolean;
   after_shutdown?: boolean;
 }
@@ -1689,7 +1688,7 @@ export interface QueueRate {
 
 /**
  * The limits of one concurrency key. `concurrency` replaces the queue's `key_concurrency`, and `rate` its `key_rate`.
- * The queue must have the limit that is replaced
+ * The other keys don't need a limit
  */
 export interface KeyOverride {
   /** The maximum number of concurrent jobs with this key, from 1 to 1000 */

@@ -3727,7 +3727,8 @@ components:
           description: |
             Whether a cron expression or calendar interval runs once (the first time) or twice for a
             local time that a daylight saving time transition repeats. The default is `once`, or
-            `twice` for a cron expression whose hour field begins with `*` or `0/`
+            `twice` for a cron expression whose hour field covers every hour, or begins with `*`,
+            `0/` or `0-23/`
         start_date: {type: string, format: date-time, description: 'The earliest time for which an execution is scheduled'}
         last_date:
           type: string
@@ -3771,16 +3772,16 @@ components:
           maximum: 9
           description: |
             Among the jobs that are waiting in a queue, those with a higher priority start first. One
-            level is equivalent to ten seconds of waiting. Default: `5`
+            level is equivalent to ten seconds of waiting. Default: `14`
         concurrency_key:
           type: string
           minLength: 1
           maxLength: 256
           description: |
             Jobs with the same queue and key run in order of scheduled time, one at a time or up to
-            the queue's `key_concurrency`. A failing job blocks the others until its last attempt,
-            unless the queue has `key_backoff: release`
-        hold_key: {type: boolean, description: 'If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own descendants. Otherwise, waits release the key. Requires `handler`'}
+            the queue's `key_concurrency`. With a limit of one, an execution holds the key until its
+            outcome. Any other limit counts only running work
+        hold_key: {type: boolean, description: 'Whether an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own descendants. The default is `true` for a key with a limit of one. Requires `handler`'}
         unique_key: {type: string, minLength: 1, maxLength: 256, description: 'A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`'}
         unique_for: {type: string, description: 'The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the retention of the history. Range: 1 s to 10 years'}
         unique_release: {type: string, enum: [finished, started, failed], description: 'When the job frees its `unique_key`. `finished`: once it has ended and `unique_for` has passed. `failed`: the same, but at once if it fails or is cancelled. `started`: when it starts; can''t be combined with `unique_for`. Default: `finished`'}
@@ -3990,19 +3991,19 @@ components:
       type: object
       additionalProperties: false
       properties:
-        give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. Range: 1 s to 365 days'}
-        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Without `give_up_after`, setting it selects the backoffs of the short policy, so five attempts last only 15 seconds. Default: `14`, or `5` in the short policy'}
+        give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. The default is `1d` for a job that holds a `concurrency_key` between attempts. Range: 1 s to 365 days'}
+        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. If omitted, it is raised as far as the time limit or short backoffs require. Default: `5`'}
         initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
-        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `3`, or `2` in the short policy'}
-        max_backoff: {type: string, description: 'The maximum delay between attempts. At most 30 days. Default: `24h`, or `5m` in the short policy'}
+        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `3`'}
+        max_backoff: {type: string, description: 'The maximum delay between attempts. If omitted, it is lower for a job that holds a `concurrency_key` or has a `fixed_delay`. At most 30 days. Default: `24h`'}
         jitter:
           type: string
           enum: [full, none]
           x-also-accepts: {type: boolean}
           description: |
-            `full` or `true`: wait a random time up to the backoff, and at least half of it if
-            retries stop at the next execution. `none` or `false`: wait exactly the backoff. Default: `full`
-        max_age: {type: string, description: 'No retry is due later than this after the scheduled time, even if the job started late. Alone, it makes the job keep trying until then. With `misfire_max_age`, no retry starts later either. At most 10 years'}
+            `full` or `true`: shorten each backoff randomly by up to half. `none` or `false`: wait
+            exactly the backoff. Default: `full`
+        max_age: {type: string, description: 'No retry is due later than this after the scheduled time, even if the job started late. The job keeps trying until then. With `misfire_max_age`, no retry starts later either. At most 10 years'}
         'on':
           type: array
           maxItems: 50
@@ -4014,8 +4015,8 @@ components:
             The failures to retry; any other failure is final. Accepts status codes (`404`), status
             classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
             `connection_error`, `dns_error`, `tls_error`, `unknown`, `lease_expired`, `work_failed`,
-            408, 425, 429 and `5xx`
-        until_next_execution: {type: boolean, description: 'If `true`, retries stop at the job''s next scheduled time, and jitter shortens a backoff by at most half. The default policy always works like this'}
+            408, 425, 429, `5xx`, and 404 for an hour
+        until_next_execution: {type: boolean, description: 'If `true`, the default, retries stop at the job''s next scheduled time'}
         after_shutdown: {type: boolean, description: 'If `true`, an attempt that a worker stops for its shutdown is repeated even with `max_attempts: 1`. With more attempts, it always is'}
     RetryPolicy:
       type: object
@@ -4030,7 +4031,7 @@ components:
         jitter: {type: string, x-extensible-enum: [none, full], description: '`none` or `full`'}
         max_age: {type: string, example: PT30S}
         'on': {type: array, items: {type: string}, description: 'Omitted if the default applies'}
-        until_next_execution: {type: boolean, description: 'Omitted for the default policy'}
+        until_next_execution: {type: boolean, description: 'Omitted if `true`'}
         after_shutdown: {type: boolean}
     Job:
       type: object
@@ -4887,7 +4888,7 @@ components:
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        key_backoff: {type: string, enum: [hold, release], description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_backoff: {type: string, enum: [hold, release], description: 'Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is held, and any other is released'}
         key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, enum: [oldest, fair], description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
@@ -4909,7 +4910,7 @@ components:
         concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        key_backoff: {type: string, description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_backoff: {type: string, description: 'Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is held, and any other is released'}
         key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
@@ -4931,7 +4932,7 @@ components:
         concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        key_backoff: {type: string, description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_backoff: {type: string, description: 'Whether a job that waits to retry keeps its share of `key_concurrency`. If omitted, a key with a limit of one is held, and any other is released'}
         key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}

@@ -851,7 +851,14 @@ public final class LogSamples {
             "http://a/", "POST", List.of(), null, Target.Body.ENVELOPE, Duration.ofMillis(1));
     JobSpec spec =
         new JobSpec(
-            ID, schedule, Bounds.NONE, policies, least, RetryPolicy.FORMER_SHORT, new TreeMap<>(), null);
+            ID,
+            schedule,
+            Bounds.NONE,
+            policies,
+            least,
+            RetryPolicy.FORMER_SHORT,
+            new TreeMap<>(),
+            null);
     return new JobCommand.CreateJob(spec, TIME, null, null);
   }
 

@@ -197,7 +197,8 @@ class ExclusiveKeysTest {
     delayFirst(first, SLEEP);
 
     JobDraft changed =
-        new JobDraft(first.copy().set(JobSchema.HOLD_KEY, false), null, null, NamespaceName.DEFAULT);
+        new JobDraft(
+            first.copy().set(JobSchema.HOLD_KEY, false), null, null, NamespaceName.DEFAULT);
     simulation.ask(it -> it.replace(changed, null, Precondition.none()));
 
     assertEquals(List.of("second"), polled());

@@ -76,13 +76,15 @@ class JobUpgradeTest {
 
   @Test
   void onlyUnfinishedJobsWithAKeyOrAFixedDelayAndTheShortPolicyChange() {
-    RetryPolicy own = new RetryPolicy(4, Duration.ofSeconds(1), 2, Duration.ofMinutes(5), true, null);
+    RetryPolicy own =
+        new RetryPolicy(4, Duration.ofSeconds(1), 2, Duration.ofMinutes(5), true, null);
     RetryOn causes = RetryOn.parse("default 409");
     store("finished", "a", RetryPolicy.FORMER_SHORT, 1);
     store("keyed", "b", RetryPolicy.FORMER_SHORT.with(causes), 9_000);
     store("own", "c", own, 9_000);
     jobs.workers().request("plain", formerShort(null));
-    jobs.workers().request("poll", formerShort(null).set(JobSchema.FIXED_DELAY, Duration.ofDays(1)));
+    jobs.workers()
+        .request("poll", formerShort(null).set(JobSchema.FIXED_DELAY, Duration.ofDays(1)));
     simulation.advance(Duration.ofMinutes(2));
     assertTrue(policy("keyed").isTimedAs(RetryPolicy.FORMER_SHORT));
 

@@ -72,7 +72,8 @@ class OneRetryPolicyTest {
       simulation.advance(STEP);
       Instant next =
           ids.stream()
-              .flatMap(id -> simulation.store().reader().entries(simulation.job(id).number()).stream())
+              .flatMap(
+                  id -> simulation.store().reader().entries(simulation.job(id).number()).stream())
               .map(SlotEntry::at)
               .reduce(end, BinaryOperator.minBy(Instant::compareTo));
       Duration idle = Duration.between(simulation.now(), next).minus(STEP);

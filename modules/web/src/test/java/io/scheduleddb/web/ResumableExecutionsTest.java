@@ -448,7 +448,11 @@ final class ResumableExecutionsTest {
       parent = take();
     }
     worker.report(200, parent, "children", children(1, ""));
-    worker.report(200, parent, "children", children(2, ",'retry':{'until_next_execution':false,'max_attempts':99}"));
+    worker.report(
+        200,
+        parent,
+        "children",
+        children(2, ",'retry':{'until_next_execution':false,'max_attempts':99}"));
     worker.report(200, parent, "suspend", GROUP);
     for (int minute = 1; minute < 60; minute++) {
       worker.advance(60);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param giveUpAfter the maximum time from the first failure until a retry is due; null for no
 ///   limit
 /// @param on the failures to retry
-/// @param stopsAtNextExecution whether a recurring job stops retrying when its next execution is due
+/// @param stopsAtNextExecution whether a recurring job stops retrying when its next execution is
+///   due
 /// @param afterShutdown whether a worker's shutdown repeats even the only attempt
 public record RetryPolicy(
     int maxAttempts,
@@ -59,8 +60,8 @@ public record RetryPolicy(
   public static final RetryPolicy FORMER_SHORT =
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
-  /// Creates a policy that retries the default failures, and stops at the next execution only if
-  /// it has the default timing.
+  /// Creates a policy that retries the default failures, and stops at the next execution only if it
+  /// has the default timing.
   public RetryPolicy(
       int maxAttempts,
       Duration initialBackoff,

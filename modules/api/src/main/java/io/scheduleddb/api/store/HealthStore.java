@@ -126,9 +126,9 @@ public interface HealthStore {
     /// Like [#SUSPECTS], but the store may leave out the jobs without an `on_failure` of their own.
     SUSPECTS_WITH_RULE,
     /// Those that were due an hour before the horizon, and may be stuck: the retries, the
-    /// executions that are ready for a handler that isn't excused, and the
-    /// [idle holders][QueueTicket.Stage#IDLE_HOLDERS] and [first waiter][Reader#firstWaiter] of a
-    /// key that has both.
+    /// executions that are ready for a handler that isn't excused, and the [idle
+    /// holders][QueueTicket.Stage#IDLE_HOLDERS] and [first waiter][Reader#firstWaiter] of a key
+    /// that has both.
     SUSPECTS
   }
 

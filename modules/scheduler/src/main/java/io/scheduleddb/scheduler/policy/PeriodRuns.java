@@ -143,8 +143,8 @@ public record PeriodRuns(DueTimes dueTimes, JobStore.Reader reader, Job job) {
   }
 
   /// Returns the last time of a schedule without periods whose work an earlier schedule may have
-  /// done, or null. Nothing relates the times of the two, so a run before the edit may cover
-  /// any earlier time of the new schedule, and the next one.
+  /// done, or null. Nothing relates the times of the two, so a run before the edit may cover any
+  /// earlier time of the new schedule, and the next one.
   ///
   /// @param oldest the time from which the history is complete. An older edit is ignored
   public @Nullable Instant lastAmbiguousTime(Instant oldest) {

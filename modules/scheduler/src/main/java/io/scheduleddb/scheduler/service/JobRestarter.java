@@ -105,8 +105,8 @@ record JobRestarter(
         .orElse(null);
   }
 
-  /// Returns the scheduled execution that was the latest when the job was cancelled, or null.
-  /// Older cancellations can have left executions with later times.
+  /// Returns the scheduled execution that was the latest when the job was cancelled, or null. Older
+  /// cancellations can have left executions with later times.
   private @Nullable Execution lastEnded(Job job, @Nullable Instant running) {
     boolean hasFixedDelay = job.spec().schedule() instanceof Schedule.FixedDelay;
     return commandClient.reader().executions(job.number(), null, MAX_EXAMINED_EXECUTIONS).stream()

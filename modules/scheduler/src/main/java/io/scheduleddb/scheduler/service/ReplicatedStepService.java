@@ -130,7 +130,8 @@ public record ReplicatedStepService(
     String name = child.get(JobSchema.QUEUE);
     Queue queue =
         name == null || parent.key() == null ? null : commandClient.reader().queues().queue(name);
-    return queue != null && !queue.ordersKey(parent.key())
+    return queue != null
+            && !queue.ordersKey(parent.key())
             && child.get(JobSchema.CONCURRENCY_KEY) == null
         ? draft.with(JobSchema.CONCURRENCY_KEY, parent.key())
         : draft;

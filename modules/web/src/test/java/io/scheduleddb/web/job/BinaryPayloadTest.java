@@ -45,7 +45,8 @@ final class BinaryPayloadTest {
   }
 
   private static Target.Http patched(String fields, String patch) {
-    return (Target.Http) stored(JobPatch.apply("{" + patch + "}", stored(job(fields)), List.of())).target();
+    return (Target.Http)
+        stored(JobPatch.apply("{" + patch + "}", stored(job(fields)), List.of())).target();
   }
 
   private static void assertRejected(String json, String message) {
@@ -98,7 +99,8 @@ final class BinaryPayloadTest {
     assertEquals("[1]", json.payload());
     assertEquals(Target.Body.RAW, json.body());
     assertNull(patched(field("QQ=="), "\"payload_base64\":null").payload());
-    String uncalled = JobPatch.apply("{\"webhook_url\":null}", stored(job(field("QQ=="))), List.of());
+    String uncalled =
+        JobPatch.apply("{\"webhook_url\":null}", stored(job(field("QQ=="))), List.of());
     assertNull(stored(uncalled).target().payload());
   }
 }

@@ -3,7 +3,6 @@ package io.scheduleddb.web.job;
 import static java.util.stream.Collectors.joining;
 
 import io.scheduleddb.api.job.HeaderCheck;
-import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;

@@ -42,7 +42,8 @@ final class TargetValidatorTest {
   }
 
   private static Target patched(String fields, String patch) {
-    return stored(JobPatch.apply("{" + patch.replace('\'', '"') + "}", stored(job(fields)), List.of()))
+    return stored(
+            JobPatch.apply("{" + patch.replace('\'', '"') + "}", stored(job(fields)), List.of()))
         .target();
   }
 

@@ -105,7 +105,8 @@ public final class QueueTickets {
             && context.queues().settings(spec.placement().name()).isExclusive(key);
   }
 
-  /// Returns whether an execution has a limited concurrency key, and keeps it while it is suspended.
+  /// Returns whether an execution has a limited concurrency key, and keeps it while it is
+  /// suspended.
   public static boolean holdsKey(Job job, QueueTicket ticket, ApplyContext context) {
     return holdsKey(job.spec(), context) && hasLimitedKey(ticket, context);
   }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the lenders and borrowers of concurrency keys. [KeyPromoter] moves the keys between them.
 ///
-/// A suspended execution that holds its key lends its share to one descendant at a time.
-/// Its ticket is then `LENT`, and the borrower's counts toward `key_concurrency` instead.
+/// A suspended execution that holds its key lends its share to one descendant at a time. Its ticket
+/// is then `LENT`, and the borrower's counts toward `key_concurrency` instead.
 ///
 /// A descendant that waits for the key has a level ahead of all priorities, and its lender's
 /// identity as its turn. So it precedes the other waiters, and one index lookup finds it.

@@ -389,8 +389,8 @@ public final class KeyPromoter {
   /// A strict priority overtakes fewer than [#MAX_EARLIER_CHECKED] lower ones. More may hide an
   /// equal one, so it waits for them. The dispatcher queues such a backlog without pacing it.
   ///
-  /// A key that is released in a backoff promises no order. An earlier execution may then wait for a
-  /// retry that has no share, and must not block the key meanwhile.
+  /// A key that is released in a backoff promises no order. An earlier execution may then wait for
+  /// a retry that has no share, and must not block the key meanwhile.
   private boolean hasEarlierExecution(QueueTicket ticket, String key) {
     if (QueueTickets.releasesKey(queue, key, context)) {
       return false;

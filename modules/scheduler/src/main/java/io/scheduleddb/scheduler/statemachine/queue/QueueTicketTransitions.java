@@ -257,8 +257,9 @@ public final class QueueTicketTransitions {
     new QueuePromoter(context).run();
   }
 
-  /// An execution that holds its key and that a worker has released between two steps isn't overtaken.
-  /// Neither is the held retry of a one-time job, on which the key's later jobs may depend.
+  /// An execution that holds its key and that a worker has released between two steps isn't
+  /// overtaken. Neither is the held retry of a one-time job, on which the key's later jobs may
+  /// depend.
   private static boolean keepsKeyWhileHeld(
       SlotEntry held, QueueTicket ticket, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(held.job()));

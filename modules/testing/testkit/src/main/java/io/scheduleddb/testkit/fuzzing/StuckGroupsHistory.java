@@ -151,9 +151,7 @@ final class StuckGroupsHistory {
   }
 
   private static JobValues holding(String id, String key) {
-    return job(id)
-        .set(JobSchema.ID, id)
-        .set(JobSchema.CONCURRENCY_KEY, key);
+    return job(id).set(JobSchema.ID, id).set(JobSchema.CONCURRENCY_KEY, key);
   }
 
   private static JobValues job(String name) {

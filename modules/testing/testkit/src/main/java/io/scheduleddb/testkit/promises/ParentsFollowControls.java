@@ -170,7 +170,9 @@ public final class ParentsFollowControls extends Promise {
     Started current =
         started.computeIfAbsent(
             List.of(lease.job(), lease.due()),
-            _ -> new Started(lease, hasKey && !Boolean.FALSE.equals(job.spec().policies().holdKey())));
+            _ ->
+                new Started(
+                    lease, hasKey && !Boolean.FALSE.equals(job.spec().policies().holdKey())));
     current.isSuspended = false;
   }
 

@@ -24,8 +24,8 @@ import java.util.Objects;
 
 /// An execution fails permanently only when its retry policy allows no more attempts: it has
 /// reached the maximum number of attempts or the maximum age, or its result isn't retryable. Under
-/// `until_next_execution`, a recurring job may also give up after [#QUICK] attempts or when its next
-/// execution is near, and its retries never delay the next execution.
+/// `until_next_execution`, a recurring job may also give up after [#QUICK] attempts or when its
+/// next execution is near, and its retries never delay the next execution.
 final class TriedForLongEnough extends Promise {
   /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
