@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
-import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
@@ -131,12 +130,6 @@ class FixedDelayTest {
     callsUntil(5);
     simulation.ask(jobs -> jobs.cancel(ID, null, Precondition.none()));
     assertEquals(List.of(0L), callsUntil(90));
-  }
-
-  @Test
-  void theDefaultRetriesAreShort() {
-    put();
-    assertEquals(RetryPolicy.FORMER_SHORT, simulation.job("poll").spec().retry());
   }
 
   @Test

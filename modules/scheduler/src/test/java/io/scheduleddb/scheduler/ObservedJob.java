@@ -38,6 +38,7 @@ final class ObservedJob {
     job =
         new ScenarioJob(simulation, ID.value(), kind, recurring)
             .set(JobSchema.INITIAL_BACKOFF, Duration.ofSeconds(30))
+            .set(JobSchema.UNTIL_NEXT_EXECUTION, false)
             .set(JobSchema.PAYLOAD, "1");
     simulation.receiver = this::receive;
   }

@@ -74,6 +74,7 @@ final class ScenarioJob {
     this.recurring = recurring;
     set(JobSchema.ID, name).set(JobSchema.QUEUE, name).set(JobSchema.MAX_ATTEMPTS, 3L);
     set(JobSchema.INITIAL_BACKOFF, Duration.ofSeconds(8)).set(JobSchema.RETRY_JITTER, false);
+    set(JobSchema.UNTIL_NEXT_EXECUTION, false);
     dueIn(5);
   }
 

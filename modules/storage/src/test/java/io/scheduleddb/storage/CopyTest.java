@@ -288,6 +288,7 @@ class CopyTest {
     filled("a.db", 20).close();
     Path file = directory.resolve("a.db");
     RawDatabase.run(file, "INSERT INTO new_cluster VALUES (1)");
+    RawDatabase.run(file, "INSERT INTO job_upgrade VALUES (1, 7)");
     RawDatabase.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
     RawDatabase.run(file, "INSERT INTO retry_mark VALUES (7, 9, 11)");
     RawDatabase.run(file, "INSERT INTO audit_settings VALUES (1, 1, 'DETAILED')");

@@ -72,8 +72,11 @@ public record MisfireRules(DueTimes dueTimes) {
       return recurring(entry, job, now, "it had already passed when it was scheduled");
     }
     if (job.wasPausedAt(entry.due())) {
+      // The times after a pause are dropped only if they are misfires themselves.
+      Instant end = Objects.requireNonNull(job.pause()).until();
+      boolean skipsPause = job.spec().policies().misfire() == Misfire.SKIP && end.isBefore(now);
       return recurring
-          ? recurring(entry, job, now, pauseReason(job).text())
+          ? recurring(entry, job, skipsPause ? end : now, pauseReason(job).text())
           : once(job, "it was due while the job was paused");
     }
     // A scheduled time that had passed when the user set it isn't late because of the scheduler.

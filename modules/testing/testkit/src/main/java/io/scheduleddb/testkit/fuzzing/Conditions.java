@@ -62,7 +62,8 @@ final class Conditions {
     }
     placementSeed = random.nextLong();
     keys = 1 + random.nextInt(3);
-    waitsReleaseKeys = new SplittableRandom(seed).nextBoolean();
+    // A parent that holds its key can't get room while the jobs with that key fill its namespace.
+    waitsReleaseKeys = has(Condition.QUOTAS) || new SplittableRandom(seed).nextBoolean();
   }
 
   boolean has(Condition condition) {

@@ -66,8 +66,9 @@ final class OnlyPoliciesDropWork extends Promise {
           each.reportsDroppedTimes()
               && histories.stream()
                   .anyMatch(job -> job.isStored() && each.names(job) && job.phases().size() == 1);
-      if (isChecked) {
-        String name = each.seen().id().replaceFirst("@.*", "");
+      String name = each.seen().id().replaceFirst("@.*", "");
+      // The ID of an overflow job has no time.
+      if (isChecked && !name.contains("overflow")) {
         Instant due = Instant.ofEpochMilli(Long.parseLong(name.replaceFirst(".*-", "")));
         check(
             dropped.contains(new ExecutionKey(each.place().job(), due)),

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -172,8 +173,15 @@ public final class ParentsFollowControls extends Promise {
             List.of(lease.job(), lease.due()),
             _ ->
                 new Started(
-                    lease, hasKey && !Boolean.FALSE.equals(job.spec().policies().holdKey())));
+                    lease, hasKey && holdsKey(job)));
     current.isSuspended = false;
+  }
+
+  private boolean holdsKey(Job job) {
+    Queue queue = store.queues().queue(job.spec().placement().name());
+    return Objects.requireNonNullElse(
+        job.spec().policies().holdKey(),
+        queue == null || queue.keyBackoff() != Queue.KeyBackoff.RELEASE);
   }
 
   private static void suspended(Started execution, LeaseReport.Suspend wait, Instant now) {
