@@ -196,6 +196,10 @@ CREATE TABLE job_label (
   job   INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (key, value, job)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE job_upgrade (
+  one INTEGER PRIMARY KEY CHECK (one = 1),
+  through INTEGER NOT NULL
+) STRICT;
 CREATE TABLE key_limit (
   queue      TEXT NOT NULL,
   key        TEXT NOT NULL,

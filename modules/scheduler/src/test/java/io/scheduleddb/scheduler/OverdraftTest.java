@@ -95,8 +95,9 @@ class OverdraftTest {
   @Test
   void aParentWhoseStepIsRefusedGivesItsKeyToTheChildrenOfAnother() {
     limitBytes(400_000);
-    GrantedLease first = lease("first", KEY);
-    parents.create("second", ParentFixture.job(KEY));
+    parents.create("first", ParentFixture.job(KEY).set(JobSchema.HOLD_KEY, false));
+    GrantedLease first = parents.take();
+    parents.create("second", ParentFixture.job(KEY).set(JobSchema.HOLD_KEY, false));
     step(first, "list", 250_000);
     JobId child =
         parents.createChild(

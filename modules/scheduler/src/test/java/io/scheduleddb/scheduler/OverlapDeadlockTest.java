@@ -46,6 +46,7 @@ class OverlapDeadlockTest {
   private Simulation simulation;
   private ParentFixture parents;
   private LeaseFixture workers;
+  private @Nullable Boolean holdKey = false;
 
   @BeforeEach
   void start() {
@@ -64,6 +65,17 @@ class OverlapDeadlockTest {
   void theHolderOfAKeyDoesNotWaitForASleeperThatNeedsIt(Overlap overlap, boolean fails) {
     queueARedeliveryAndATrigger(overlap, "a");
     workers.report(parents.take(), SLEEP);
+    workers.report(parents.take(), fails ? FAIL : RELEASE);
+    assertBothExecutionsComplete("a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUEUE, true", "QUEUE, false", "REPLACE, true", "REPLACE, false"})
+  void aSleeperThatHoldsItsKeyDoesNotWaitForAnExecutionThatNeedsIt(Overlap overlap, boolean fails) {
+    holdKey = null;
+    queueARedeliveryAndATrigger(overlap, "a");
+    workers.report(parents.take(), SLEEP);
+    workers.advance(20);
     workers.report(parents.take(), fails ? FAIL : RELEASE);
     assertBothExecutionsComplete("a");
   }
@@ -213,7 +225,9 @@ class OverlapDeadlockTest {
   }
 
   private GrantedLease runOnce(String id, Overlap overlap) {
-    parents.create(id, ParentFixture.job(KEY).set(JobSchema.OVERLAP_POLICY, overlap));
+    parents.create(
+        id,
+        ParentFixture.job(KEY).set(JobSchema.OVERLAP_POLICY, overlap).set(JobSchema.HOLD_KEY, holdKey));
     GrantedLease lease = parents.take();
     workers.report(lease, COMPLETE);
     return lease;
@@ -236,7 +250,10 @@ class OverlapDeadlockTest {
   }
 
   private void limitKeysTo(int shares) {
-    Queue queue = Queue.unlimited("work").copy(it -> it.keyConcurrency = shares);
+    Queue queue = Queue.unlimited("work").copy(it -> {
+ it.keyConcurrency = shares;
+ it.keyBackoff = Queue.KeyBackoff.HOLD;
+});
     simulation.apply(new QueueCommand.PutQueue(queue, true));
   }
 
