@@ -384,8 +384,8 @@ class QueueOrderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 14", "2, 5"})
-  void onlyALimitedKeyShortensRetries(int keyConcurrency, int attempts) {
+  @CsvSource({"0, 14", "1, 100", "2, 14"})
+  void onlyAnExclusiveKeyHasMoreFrequentRetries(int keyConcurrency, int attempts) {
     set(FAIR, keyConcurrency, null);
     JobValues values =
         new JobValues()

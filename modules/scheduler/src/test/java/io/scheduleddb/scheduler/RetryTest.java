@@ -10,9 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
-import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
@@ -79,15 +77,6 @@ class RetryTest {
   }
 
   @Test
-  void aConcurrencyKeyIsHeldForFiveAttempts() {
-    awayUntil(Instant.MAX);
-    create(JobSamples.draft("r", HOUR, in(0), new QueuePlacement(null, 5, "k")));
-    simulation.advance(HOUR.plus(MINUTE));
-    assertEquals(List.of(Outcome.FAILED), simulation.outcomes("r"));
-    assertEquals(RetryPolicy.FORMER_SHORT, simulation.job("r").spec().retry());
-  }
-
-  @Test
   void retriesEndBeforeTheNextExecution() {
     awayUntil(in(290));
     create(MINUTE);
@@ -137,10 +126,10 @@ class RetryTest {
   @Test
   void aJobChoosesWhichResponsesAreFinal() {
     simulation.receiver =
-        call -> new Response(call.attempt() < 3 ? 404 : 503, Duration.ofMillis(3));
+        call -> new Response(call.attempt() < 3 ? 409 : 503, Duration.ofMillis(3));
     create(JobSamples.draft("usual", in(5)));
-    create(retrying(JobSamples.draft("rollout", in(5)), "404"));
-    create(retrying(JobSamples.draft("more", in(5)), "default", "404"));
+    create(retrying(JobSamples.draft("rollout", in(5)), "409"));
+    create(retrying(JobSamples.draft("more", in(5)), "default", "409"));
     simulation.advance(MINUTE);
     assertEquals(1, simulation.arrivals("usual").size());
     assertEquals(3, simulation.arrivals("rollout").size());

@@ -42,11 +42,8 @@ class BackoffTest {
   }
 
   @Test
-  void otherPoliciesUseFullJitter() {
-    assertEquals(Duration.ZERO, span(RetryPolicy.FORMER_SHORT, LEAST));
-    RetryPolicy almost =
-        new RetryPolicy(13, Duration.ofSeconds(1), 3, Duration.ofDays(1), true, null);
-    assertEquals(Duration.ZERO, span(almost, LEAST));
+  void jitterLeavesHalfOfEveryPolicy() {
+    assertEquals(Duration.ofMillis(7_500), span(RetryPolicy.FORMER_SHORT, LEAST));
   }
 
   @Test

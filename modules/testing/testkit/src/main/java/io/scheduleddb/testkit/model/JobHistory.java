@@ -116,11 +116,11 @@ public final class JobHistory {
     return NaiveJitter.of(id, phase.job().spec().jitter());
   }
 
-  /// Returns the earliest start of an execution's first attempt under any schedule that the job has
-  /// had.
+  /// Returns the earliest start of an execution's first attempt under the schedule that it belongs
+  /// to, or under a later one, because a shorter jitter also applies to a pending execution.
   public Instant startOf(Instant due) {
     return phases.stream()
-        .filter(phase -> isScheduled(due) && phase.dues().isDue(due))
+        .dropWhile(phase -> !(isScheduled(due) && phase.dues().isDue(due)))
         .map(phase -> due.plus(jitterOffset(phase)))
         .min(Instant::compareTo)
         .orElse(due);
