@@ -376,7 +376,7 @@ public sealed interface JobCommand extends Command {
     private Types() {}
 
     private static int format(JobSpec spec) {
-      // Release 1.5 stops the default timing at the next execution, whatever the job says.
+      // Release 1.5 stops the default timing at the next execution, whatever the job specifies.
       boolean needs20 =
           spec.edit() != null || (spec.retry().isDefault() && !spec.retry().stopsAtNextExecution());
       int oldest = needs20 ? LogFormat.VERSION_2_0 : LogFormat.OLDEST_WRITTEN;

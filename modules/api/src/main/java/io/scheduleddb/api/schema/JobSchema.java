@@ -406,7 +406,7 @@ public final class JobSchema {
               .shownWhen((spec, priority) ->
                   spec.placement().queue() != null || priority != QueuePlacement.USUAL_PRIORITY)
               .required(LINE, 2)
-              .standard("14"),
+              .standard("5"),
           """
           Among the jobs that are waiting in a queue, those with a higher priority start first. One
           level is equivalent to ten seconds of waiting\
@@ -648,7 +648,7 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> (long) spec.retry().maxAttempts())
               .required(RETRY, 1)
-              .standard("5"),
+              .standard("14"),
           """
           The maximum number of attempts, including the first. If omitted, it is raised as far as \
           the time limit or short backoffs require\

@@ -6,7 +6,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.JobCommand.UpgradeJobs;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -19,7 +18,7 @@ final class UpgradeTransitions {
 
   /// Records that a new cluster has no jobs to upgrade.
   static void skip(ApplyContext context) {
-    if (context.has(LogFeature.EXCLUSIVE_KEYS)) {
+    if (QueueTickets.hasExclusiveKeys(context)) {
       context.writer().setUpgradedThrough(UpgradeJobs.ALL);
     }
   }

@@ -78,6 +78,7 @@ public final class GateDetector implements Predicate<String> {
           "CustomerIsolationTest#aReceiverThatHangsFillsItsQueueDuringARollingUpgrade",
           "CustomerIsolationTest#acceptedCallbacksFillTheirQueueDuringARollingUpgrade",
           "ExclusiveKeysTest#aSleepReleasesItsKeyDuringARollingUpgrade",
+          "JobUpgradeTest#onlyUnfinishedJobsWithAKeyOrAFixedDelayAndTheShortPolicyChange",
           "ExclusiveKeysTest#aBackoffKeepsItsShareDuringARollingUpgrade",
           "PendingExecutionTest#aTriggerAddsAConcurrentExecutionDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",

@@ -72,9 +72,14 @@ public final class QueueTickets {
         && !Objects.requireNonNull(context.writer().job(ticket.job())).spec().policies().holdsKey();
   }
 
+  /// Returns whether the limit of a key decides if delayed executions hold it.
+  public static boolean hasExclusiveKeys(ApplyContext context) {
+    return context.has(LogFeature.EXCLUSIVE_KEYS);
+  }
+
   /// Returns [Queue#releasesKey] under the format of the log entry.
   public static boolean releasesKey(Queue queue, String key, ApplyContext context) {
-    return context.has(LogFeature.EXCLUSIVE_KEYS)
+    return hasExclusiveKeys(context)
         ? queue.releasesKey(key)
         : queue.keyBackoff() == Queue.KeyBackoff.RELEASE;
   }
@@ -101,7 +106,7 @@ public final class QueueTickets {
     return chosen != null
         ? chosen
         : key != null
-            && context.has(LogFeature.EXCLUSIVE_KEYS)
+            && hasExclusiveKeys(context)
             && context.queues().settings(spec.placement().name()).isExclusive(key);
   }
 
@@ -115,7 +120,7 @@ public final class QueueTickets {
   /// under which it kept the key.
   public static void releaseHeldKey(Job job, QueueTicket ticket, ApplyContext context) {
     if (ticket.stage() == Stage.LENDING
-        && context.has(LogFeature.EXCLUSIVE_KEYS)
+        && hasExclusiveKeys(context)
         && !holdsKey(job, ticket, context)) {
       context.putTicket(ticket.at(Stage.SUSPENDED));
       context.free(ticket.placement());

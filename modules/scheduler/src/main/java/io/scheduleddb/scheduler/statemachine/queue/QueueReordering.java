@@ -84,7 +84,7 @@ final class QueueReordering {
     return (before.concurrencyOf(key) == 0) != (after.concurrencyOf(key) == 0)
         || before.takesTurns(key) != after.takesTurns(key)
         || (before.isExclusive(key) != after.isExclusive(key)
-            && context.has(LogFeature.EXCLUSIVE_KEYS));
+            && QueueTickets.hasExclusiveKeys(context));
   }
 
   /// Handles the next page, if a change is incomplete.
@@ -134,7 +134,7 @@ final class QueueReordering {
   private static @Nullable Position nextStage(
       Position position, Queue queue, ApplyContext context) {
     Stage last = queue.keyBackoff() == Queue.KeyBackoff.RELEASE ? Stage.RETRY : Stage.KEY;
-    if (position.stage() == last && !context.has(LogFeature.EXCLUSIVE_KEYS)) {
+    if (position.stage() == last && !QueueTickets.hasExclusiveKeys(context)) {
       return null;
     }
     int next = STAGES.indexOf(position.stage()) + 1;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A limited key gives out no share beyond its own concurrency, and leaves none unused while an
 /// execution waits for nothing else. An execution in a backoff has no share if its limit is above
-/// one or `key_backoff` says so, and otherwise keeps the one that it had. No job may have
+/// one or `key_backoff` is `release`, and otherwise keeps the one that it had. No job may have
 /// `hold_key: true`.
 final class KeysUseTheirShares extends OrderPromise {
   /// The jobs that had a share in each queue after the last step, unless the queue has changed.
