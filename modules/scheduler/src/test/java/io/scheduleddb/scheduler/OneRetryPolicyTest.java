@@ -3,9 +3,12 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryOn;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
@@ -196,6 +199,60 @@ class OneRetryPolicyTest {
       assertTrue(longestBackoff(id).toSeconds() <= 60L * Math.max(minutes, 5) + 1, id);
       assertTrue(triedFor(id).compareTo(OUTAGE) >= 0, id);
     }
+  }
+
+  @Test
+  void aPauseUsesNoneOfTheDay() {
+    respond(time -> time.compareTo(DAY.multipliedBy(2).plus(OUTAGE)) < 0 ? 503 : 200);
+    create("deposit", new JobValues().set(JobSchema.CONCURRENCY_KEY, "account"));
+    run(MINUTE);
+    JobId id = new JobId("deposit");
+    simulation.askServices(it -> it.pauses().pause(id, null, null, true, null, Precondition.none()));
+    simulation.sleep(DAY.multipliedBy(2));
+    simulation.advance(STEP);
+    simulation.resume("deposit");
+
+    run(HOUR.multipliedBy(2));
+
+    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("deposit"));
+  }
+
+  @Test
+  void aRedeliveryOfARecurringJobSurvivesAnOutageAndSkipsNoTime() {
+    respond(_ -> 400);
+    create("often", new JobValues().set(JobSchema.CRON_EXPRESSION, "*/10 * * * *"));
+    run(MINUTE.multipliedBy(11));
+    Instant due = simulation.history("often").getFirst().due();
+    Instant recovery = simulation.now().plus(OUTAGE);
+    simulation.receiver =
+        call ->
+            new Response(
+                call.due().equals(due) && simulation.now().isBefore(recovery) ? 503 : 200,
+                Duration.ofMillis(3));
+
+    RedeliveryOptions options = RedeliveryOptions.because(null);
+    simulation.askServices(
+        it ->
+            it.redeliveries().redeliver(new JobId("often"), due, options, null, Precondition.none()));
+    run(HOUR.multipliedBy(3));
+
+    assertEquals(
+        List.of(Outcome.COMPLETED),
+        simulation.outcomes("often").stream().filter(it -> it != null).distinct().toList());
+  }
+
+  @Test
+  void backoffsOfZeroGetNoFurtherAttempts() {
+    respond(_ -> 503);
+    create(
+        "job",
+        new JobValues()
+            .set(JobSchema.INITIAL_BACKOFF, Duration.ZERO)
+            .set(JobSchema.CONCURRENCY_KEY, "key"));
+
+    run(MINUTE);
+
+    assertEquals(14, simulation.arrivals("job").size());
   }
 
   @Test

@@ -69,13 +69,23 @@ public record RetryDefaults(
     all.complete(JobSchema.MAX_BACKOFF, () -> maxBackoff(all, limit));
     if (all.get(JobSchema.MAX_ATTEMPTS) == null) {
       all.set(JobSchema.MAX_ATTEMPTS, (long) MOST_ATTEMPTS);
-      // With give_up_after, only the time limits the attempts, so retrying by hand can't use them
-      // up. max_age gets no more than it needs, because a redelivery ignores it.
-      if (all.get(JobSchema.GIVE_UP_AFTER) == null) {
-        Duration length = Objects.requireNonNullElse(limit, SHORTEST_OUTAGE);
-        all.set(JobSchema.MAX_ATTEMPTS, attemptsToLast(length, all.retry()));
-      }
+      all.set(JobSchema.MAX_ATTEMPTS, attempts(all.retry(), limit));
     }
+  }
+
+  /// @param policy has [RetryPolicy#MOST_ATTEMPTS]
+  /// @param limit the job's own time limit, or null
+  private static long attempts(RetryPolicy policy, @Nullable Duration limit) {
+    // With backoffs below a second, further attempts would only add load.
+    if (limit == null
+        && policy.backoff(DEFAULT.maxAttempts()).compareTo(DEFAULT.initialBackoff()) < 0) {
+      return DEFAULT.maxAttempts();
+    }
+    // With give_up_after, only the time limits the attempts, so retrying by hand can't use them up.
+    // max_age gets no more than it needs, because a redelivery ignores it.
+    return policy.giveUpAfter() != null
+        ? MOST_ATTEMPTS
+        : attemptsToLast(Objects.requireNonNullElse(limit, SHORTEST_OUTAGE), policy);
   }
 
   /// Returns the values of a job without retry fields.
@@ -118,11 +128,7 @@ public record RetryDefaults(
   }
 
   /// Returns the attempts that last for `length` under any jitter, and at least the default number.
-  /// Backoffs below the default's first one get no more, because those would only add load.
   private static long attemptsToLast(Duration length, RetryPolicy policy) {
-    if (policy.backoff(DEFAULT.maxAttempts()).compareTo(DEFAULT.initialBackoff()) < 0) {
-      return DEFAULT.maxAttempts();
-    }
     int attempts = 1;
     for (Duration left = length; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
       left = left.minus(policy.shortestBackoff(attempts));

@@ -18,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 record RecurringRetryRules(FollowingExecutions followers) {
 
   Successor successor(JobSpec spec, SlotEntry entry, Instant now) {
-    SlotEntry run = spec.retry().stopsAtNextExecution() ? boundingRun(spec, entry) : null;
+    // No scheduled time waits for a redelivery or a backfill.
+    boolean yields =
+        spec.retry().stopsAtNextExecution() && !entry.cause().origin().isRedeliveryOrBackfill();
+    SlotEntry run = yields ? boundingRun(spec, entry) : null;
     if (run == null) {
       return new Successor.None();
     }
-    if (entry.cause().origin().isRedeliveryOrBackfill() || followers.areWaiting(run, now)) {
+    if (followers.areWaiting(run, now)) {
       return waiting(entry);
     }
     try {

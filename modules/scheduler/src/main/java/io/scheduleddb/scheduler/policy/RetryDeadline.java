@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The time after which no retry of an execution is due: the earlier end of `max_age` and
-/// `give_up_after`. The state machine uses it too, so a change needs a new log format.
+/// `give_up_after`. The state machine uses it too, so a change needs a new log format. Only
+/// the leader extends it by the [RetryDelays].
 ///
 /// @param length the value of the field that applies
 /// @param isMaxAge whether that field is `max_age`
@@ -30,10 +31,11 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
       Supplier<List<Attempt>> attempts,
       Instant failedAt) {
     boolean readsHistory = policy.giveUpAfter() != null && !entry.isFirst();
+    List<Attempt.Result> failures = readsHistory ? failures(entry, notes, attempts.get()) : List.of();
     return of(
         policy,
         endOfMaxAge(policy, entry, notes),
-        readsHistory ? firstFailure(entry, notes, attempts.get(), failedAt) : failedAt);
+        failures.isEmpty() ? failedAt : failures.getFirst().endedAt());
   }
 
   static @Nullable RetryDeadline of(
@@ -61,20 +63,18 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
     return (resumed != null && resumed.isAfter(due) ? resumed : due).plus(policy.maxAge());
   }
 
-  /// Returns the end of the first failed attempt since the last redelivery, progress or suspension.
+  /// Returns the failed attempts since the last redelivery, progress or suspension.
   /// A shutdown isn't a failure.
-  private static Instant firstFailure(
-      SlotEntry entry, NoteStore.Reader notes, List<Attempt> attempts, Instant failedAt) {
+  static List<Attempt.Result> failures(
+      SlotEntry entry, NoteStore.Reader notes, List<Attempt> attempts) {
     int before = RetryBudget.attemptsBefore(notes, entry);
     Instant resumed = StepRecords.stateOf(notes, entry).resumedAt;
     return attempts.stream()
         .filter(attempt -> attempt.number() > before)
         .map(Attempt::result)
         .filter(result -> result.errorType() != ErrorType.CANCELLED)
-        .map(Attempt.Result::endedAt)
-        .filter(end -> resumed == null || !end.isBefore(resumed))
-        .findFirst()
-        .orElse(failedAt);
+        .filter(result -> resumed == null || !result.endedAt().isBefore(resumed))
+        .toList();
   }
 
   /// Returns the name of the field that applies.

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -80,7 +80,7 @@ public final class RetryRules {
     }
     int failures = throttling.failures(entry, result);
     RetryPlanner.Successor successor = recurring.successor(spec, entry, result.endedAt());
-    RetryPlanner planner = planner(spec, entry, result.endedAt());
+    RetryPlanner planner = planner(spec, entry, result.startedAt(), result.endedAt());
     RetryPlanner.Next next = planner.next(failures, result, successor);
     if (isBrief && next instanceof RetryPlanner.Next.Retry(Instant at)) {
       return withinNotFoundLimit(at, entry, result);
@@ -110,21 +110,30 @@ public final class RetryRules {
             "not retried, because the receiver has responded with 404 for an hour; check the URL, or add 404 to retry.on");
   }
 
-  private RetryPlanner planner(JobSpec spec, SlotEntry entry, Instant failedAt) {
-    Supplier<List<Attempt>> attempts = () -> store.attempts(entry.job(), entry.due());
-    return new RetryPlanner(
-        spec, RetryDeadline.of(spec.retry(), entry, store.notes(), attempts, failedAt), backoff);
+  /// @param startedAt when the current attempt began, unless it has a lease
+  private RetryPlanner planner(JobSpec spec, SlotEntry entry, Instant startedAt, Instant failedAt) {
+    RetryPolicy policy = spec.retry();
+    List<Attempt.Result> failures =
+        policy.giveUpAfter() == null || entry.isFirst()
+            ? List.of()
+            : RetryDeadline.failures(entry, store.notes(), store.attempts(entry.job(), entry.due()));
+    Instant since = failedAt;
+    if (!failures.isEmpty()) {
+      StoredLease lease = store.leases().lease(entry.job(), entry.due());
+      boolean isLeased = lease != null && lease.attempt() == entry.attempt();
+      Instant start = isLeased ? lease.timing().leasedAt() : startedAt;
+      since = failures.getFirst().endedAt().plus(RetryDelays.total(policy, failures, start));
+    }
+    Instant endOfMaxAge = RetryDeadline.endOfMaxAge(policy, entry, store.notes());
+    return new RetryPlanner(spec, RetryDeadline.of(policy, endOfMaxAge, since), backoff);
   }
 
   /// Returns whether it is certain that a handler's failure, now or later, ends the execution.
   public boolean isLastAttempt(JobSpec spec, SlotEntry entry, Instant now) {
-    boolean yields = spec.retry().stopsAtNextExecution() && spec.schedule().recurring();
-    RetryPolicy policy =
-        yields && entry.cause().origin().isRedeliveryOrBackfill()
-            ? spec.retry().shortened()
-            : spec.retry();
+    RetryPolicy policy = spec.retry();
+    boolean yields = policy.stopsAtNextExecution() && spec.schedule().recurring();
     int failures = failuresWith(entry, now);
-    RetryPlanner planner = planner(spec, entry, now);
+    RetryPlanner planner = planner(spec, entry, now, now);
     RetryDeadline deadline = planner.deadline();
     Instant last = planner.lastRetry();
     Instant earliestRetry = yields ? now : now.plus(policy.shortestBackoff(failures));

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +76,19 @@ public final class WaitingWorkers {
         .distinct()
         .limit(limit)
         .toList();
+  }
+
+  /// Wakes a poll for `handler` of another worker than that of `request`, and returns whether there
+  /// was one.
+  synchronized boolean wakeOther(LeaseRequest request, String handler) {
+    Optional<Poll> other =
+        polls.getOrDefault(request.queue(), Map.of()).entrySet().stream()
+            .filter(group -> group.getKey().contains(handler))
+            .flatMap(group -> group.getValue().stream())
+            .filter(poll -> poll.idle && !Objects.equals(poll.request.worker(), request.worker()))
+            .findFirst();
+    other.ifPresent(poll -> poll.signal.complete(null));
+    return other.isPresent();
   }
 
   /// Prefers an idle poll to one that is looking for work, which may be waiting for the log.

@@ -70,8 +70,12 @@ public final class WorkerDirectory {
     return new Pollers(all, isComplete);
   }
 
-  /// Returns whether a worker other than that of `poll` waits for `handler` on another node.
+  /// Returns whether a worker other than that of `poll` waits for `handler`, and wakes it if it
+  /// waits on this node.
   public boolean hasOtherWaiting(LeaseRequest poll, String handler, NodeServices node) {
+    if (waiting.wakeOther(poll, handler)) {
+      return true;
+    }
     Map<String, List<WorkerStatus>> found = new HashMap<>();
     var _ = ask(poll.queue() + " " + handler, POLL_TIMEOUT, node, found);
     return found.getOrDefault(poll.queue(), List.of()).stream()

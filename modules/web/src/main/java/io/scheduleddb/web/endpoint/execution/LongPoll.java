@@ -37,7 +37,7 @@ final class LongPoll {
   /// work.
   private static final Duration RECHECK_AFTER = Duration.ofMillis(1);
 
-  /// How long a poll leaves a retry to a worker that waits on another node. That worker needs a few
+  /// How long a poll leaves a retry to another waiting worker. On another node, that needs a few
   /// round trips, so this limit matters only if it has just left or its node lags.
   private static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(100);
 
@@ -52,7 +52,7 @@ final class LongPoll {
 
   private volatile boolean isDisconnected;
 
-  /// Until when the retry that is next is left to another node, in `nanoTime`; null without one.
+  /// Until when the retry that is next is left to another worker, in `nanoTime`; null without one.
   private @Nullable Long handoverEnd;
 
   LongPoll(
@@ -128,7 +128,7 @@ final class LongPoll {
     return leases.isEmpty() && (!goesOn || isDisconnected || poll.isSuperseded()) ? null : leases;
   }
 
-  /// Returns until when to leave a retry that this worker has failed to a worker on another node,
+  /// Returns until when to leave a retry that this worker has failed to another worker,
   /// or null if none is waiting. The leader would otherwise always win the race for it.
   ///
   /// @param handler that of the retry, or null if the poll hasn't found one
