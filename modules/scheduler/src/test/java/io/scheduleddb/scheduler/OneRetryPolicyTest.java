@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
@@ -230,15 +232,39 @@ class OneRetryPolicyTest {
                 call.due().equals(due) && simulation.now().isBefore(recovery) ? 503 : 200,
                 Duration.ofMillis(3));
 
-    RedeliveryOptions options = RedeliveryOptions.because(null);
-    simulation.askServices(
-        it ->
-            it.redeliveries().redeliver(new JobId("often"), due, options, null, Precondition.none()));
+    redeliver("often", due);
     run(HOUR.multipliedBy(3));
 
     assertEquals(
         List.of(Outcome.COMPLETED),
         simulation.outcomes("often").stream().filter(it -> it != null).distinct().toList());
+  }
+
+  @Test
+  void aRedeliveryThatKeepsFailingDelaysTheNextOneByAnHour() {
+    respond(_ -> 400);
+    create("often", new JobValues().set(JobSchema.CRON_EXPRESSION, "*/10 * * * *"));
+    run(MINUTE.multipliedBy(21));
+    List<Instant> dues = List.of(Simulation.in(600), Simulation.in(1_200));
+    simulation.receiver =
+        call -> new Response(call.due().equals(dues.getFirst()) ? 503 : 200, Duration.ofMillis(3));
+
+    dues.forEach(due -> redeliver("often", due));
+    run(HOUR.plus(MINUTE));
+
+    assertEquals(
+        List.of(Outcome.FAILED, Outcome.COMPLETED),
+        simulation.history("often").stream()
+            .filter(execution -> dues.contains(execution.due()))
+            .sorted(Comparator.comparing(Execution::due))
+            .map(Execution::outcome)
+            .toList());
+  }
+
+  private void redeliver(String id, Instant due) {
+    RedeliveryOptions options = RedeliveryOptions.because(null);
+    simulation.askServices(
+        it -> it.redeliveries().redeliver(new JobId(id), due, options, null, Precondition.none()));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -31,8 +33,13 @@ import org.jspecify.annotations.Nullable;
 public final class RetryRules {
   private static final int GONE = 410;
 
-  /// How long a 404 is retried, unless `retry.on` names it.
-  private static final Duration NOT_FOUND_LIMIT = Duration.ofHours(1);
+  /// How long a 404 is retried, and a redelivery or backfill for which others wait.
+  private static final Duration BRIEF_LIMIT = Duration.ofHours(1);
+
+  private static final String NOT_FOUND =
+      "not retried, because the receiver has responded with 404 for an hour; check the URL, or add 404 to retry.on";
+  private static final String BLOCKS_REPAIRS =
+      "not retried, because it has failed for an hour, and other redeliveries or backfills are waiting";
 
   /// The reason of a retry that has passed its [StartDeadline].
   public static final String EXPIRED =
@@ -82,32 +89,46 @@ public final class RetryRules {
     RetryPlanner.Successor successor = recurring.successor(spec, entry, result.endedAt());
     RetryPlanner planner = planner(spec, entry, result.startedAt(), result.endedAt());
     RetryPlanner.Next next = planner.next(failures, result, successor);
-    if (isBrief && next instanceof RetryPlanner.Next.Retry(Instant at)) {
-      return withinNotFoundLimit(at, entry, result);
-    }
     return switch (next) {
+      case RetryPlanner.Next.Retry(Instant at) when isBrief ->
+          withinBriefLimit(at, entry, result, each -> each.httpStatus() == 404, NOT_FOUND);
+      case RetryPlanner.Next.Retry(Instant at) when blocksRepairs(spec, entry) ->
+          withinBriefLimit(at, entry, result, _ -> true, BLOCKS_REPAIRS);
       case RetryPlanner.Next.Retry(Instant at) -> new Verdict.Retry(at);
       case RetryPlanner.Next.Stop(var reason) -> end(error, reason);
     };
   }
 
-  /// Returns the verdict on a 404 whose retry would be due `at`. The last one is due at the limit,
-  /// which counts from the first of the consecutive attempts with this status.
-  private Verdict withinNotFoundLimit(Instant at, SlotEntry entry, Attempt.Result result) {
-    int before = RetryBudget.attemptsBefore(store.notes(), entry);
+  /// Returns whether an execution is one of several redeliveries or backfills that run in turn.
+  private boolean blocksRepairs(JobSpec spec, SlotEntry entry) {
+    return entry.cause().origin().isRedeliveryOrBackfill()
+        && spec.schedule().recurring()
+        && spec.retry().stopsAtNextExecution()
+        && spec.policies().overlap() != Policies.Overlap.ALLOW
+        && store.countRedeliveries(entry.job(), 2) > 1;
+  }
+
+  /// Returns the verdict on a retry that would be due `at`. The last one is due at [#BRIEF_LIMIT]
+  /// after the first of the consecutive failures that `counts` accepts.
+  private Verdict withinBriefLimit(
+      Instant at,
+      SlotEntry entry,
+      Attempt.Result result,
+      Predicate<Attempt.Result> counts,
+      String reason) {
+    List<Attempt> attempts = store.attempts(entry.job(), entry.due());
     Instant since =
-        store.attempts(entry.job(), entry.due()).reversed().stream()
-            .takeWhile(
-                each -> each.number() > before && each.result().httpStatus() == result.httpStatus())
-            .map(each -> each.result().endedAt())
+        RetryDeadline.failures(entry, store.notes(), attempts).reversed().stream()
+            .takeWhile(counts)
+            .map(Attempt.Result::endedAt)
             .reduce(result.endedAt(), (_, earlier) -> earlier);
-    Instant end = since.plus(NOT_FOUND_LIMIT);
+    Instant end = since.plus(BRIEF_LIMIT);
     // Without the margin, a node whose clock is slightly behind would repeat the last retry.
-    return result.endedAt().plusSeconds(1).isBefore(end)
-        ? new Verdict.Retry(at.isBefore(end) ? at : end)
-        : new Verdict.Final(
-            Outcome.FAILED,
-            "not retried, because the receiver has responded with 404 for an hour; check the URL, or add 404 to retry.on");
+    if (!result.endedAt().plusSeconds(1).isBefore(end)) {
+      return end(Objects.requireNonNull(result.errorType()), reason);
+    }
+    // A delay that was requested is never shortened.
+    return new Verdict.Retry(at.isBefore(end) || result.retryAfter() != null ? at : end);
   }
 
   /// @param startedAt when the current attempt began, unless it has a lease

@@ -85,7 +85,7 @@ public final class WaitingWorkers {
         polls.getOrDefault(request.queue(), Map.of()).entrySet().stream()
             .filter(group -> group.getKey().contains(handler))
             .flatMap(group -> group.getValue().stream())
-            .filter(poll -> poll.idle && !Objects.equals(poll.request.worker(), request.worker()))
+            .filter(poll -> !Objects.equals(poll.request.worker(), request.worker()))
             .findFirst();
     other.ifPresent(poll -> poll.signal.complete(null));
     return other.isPresent();

@@ -98,4 +98,20 @@ final class WaitingWorkersTest {
     assertFalse(original.resume());
     assertFalse(other.idle().isDone());
   }
+
+  @Test
+  void aRetryWakesOnlyAnotherWorkerThatOffersItsHandler() {
+    WaitingWorkers all = new WaitingWorkers();
+    LeaseRequest broken = new LeaseRequest("q", List.of("h"), "broken", 1, null);
+    try (var same = all.add(broken);
+        var unrelated = all.add(new LeaseRequest("q", List.of("other"), "second", 1, null))) {
+      assertFalse(all.wakeOther(broken, "h"));
+
+      try (var healthy = all.add(new LeaseRequest("q", List.of("h"), "healthy", 1, null))) {
+        assertTrue(all.wakeOther(broken, "h"));
+        assertTrue(healthy.idle().isDone());
+        assertFalse(same.idle().isDone() || unrelated.idle().isDone());
+      }
+    }
+  }
 }
