@@ -322,7 +322,7 @@ export interface JobRequest {
   queue?: string;
   /**
    * Among the jobs that are waiting in a queue, those with a higher priority start first. One level is equivalent to
-   * ten seconds of waiting. Default: `14`
+   * ten seconds of waiting. Default: `5`
    */
   priority?: number;
   /**
@@ -1408,7 +1408,7 @@ export interface RetryRequest {
   give_up_after?: string;
   /**
    * The maximum number of attempts, including the first. If omitted, it is raised as far as the time limit or short
-   * backoffs require. Default: `5`
+   * backoffs require. Default: `14`
    */
   max_attempts?: number;
   /** The delay before the first retry. At most 24 h. Default: `1s` */

@@ -3772,7 +3772,7 @@ components:
           maximum: 9
           description: |
             Among the jobs that are waiting in a queue, those with a higher priority start first. One
-            level is equivalent to ten seconds of waiting. Default: `14`
+            level is equivalent to ten seconds of waiting. Default: `5`
         concurrency_key:
           type: string
           minLength: 1
@@ -3992,7 +3992,7 @@ components:
       additionalProperties: false
       properties:
         give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. The default is `1d` for a job that holds a `concurrency_key` between attempts. Range: 1 s to 365 days'}
-        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. If omitted, it is raised as far as the time limit or short backoffs require. Default: `5`'}
+        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. If omitted, it is raised as far as the time limit or short backoffs require. Default: `14`'}
         initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
         multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `3`'}
         max_backoff: {type: string, description: 'The maximum delay between attempts. If omitted, it is lower for a job that holds a `concurrency_key` or has a `fixed_delay`. At most 30 days. Default: `24h`'}

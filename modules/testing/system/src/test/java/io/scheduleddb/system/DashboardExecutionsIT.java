@@ -97,7 +97,7 @@ class DashboardExecutionsIT {
         .sees("error:503")
         .sees("Retry 1 now")
         .click("charge");
-    browser.sees("Attempt 2 of 5").sees("HTTP 503").sees("********");
+    browser.sees("Attempt 2 of 14").sees("HTTP 503").sees("********");
     assertFalse(browser.text().contains("hidden"), browser.text());
     assertTrue(browser.code("the request body").contains("\"data\": 1234567890123456789"));
 
