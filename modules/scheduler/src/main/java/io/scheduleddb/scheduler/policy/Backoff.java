@@ -61,13 +61,13 @@ public final class Backoff {
         : min;
   }
 
-  /// Returns a time for one more attempt when the regular `delay` would end after `latest`. The
-  /// time is random, within the last quarter of the period from `now` to `latest`. Returns null if
+  /// Returns a time for one more attempt when the regular `delay` would end after `latest`. With
+  /// jitter, it is within the last quarter of the period from `now` to `latest`. Returns null if
   /// that period is too small a fraction of `delay`.
-  @Nullable Instant shortened(Duration delay, Instant now, Instant latest) {
+  @Nullable Instant shortened(RetryPolicy policy, Duration delay, Instant now, Instant latest) {
     long left = Duration.between(now, latest).toMillis();
     return left * MAX_SHORTENING_FACTOR < delay.toMillis()
         ? null
-        : latest.minusMillis(random.applyAsLong(left / 4));
+        : latest.minusMillis(policy.jitter() ? random.applyAsLong(left / 4) : 0);
   }
 }

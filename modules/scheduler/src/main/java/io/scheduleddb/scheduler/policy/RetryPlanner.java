@@ -145,7 +145,7 @@ record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff back
     }
     // A delay that the receiver requested is never shortened.
     return result.retryAfter() == null && latest.isAfter(now)
-        ? backoff.shortened(Duration.between(now, at), now, latest)
+        ? backoff.shortened(spec.retry(), Duration.between(now, at), now, latest)
         : null;
   }
 

@@ -72,6 +72,13 @@ public final class HeldRetriesNeverStart extends Promise implements SimulationOb
       case Reply.Placed(Job job, Instant due, var origin)
           when origin == SlotEntry.Origin.TRIGGERED ->
           allow(job, due, Integer.MAX_VALUE);
+      // The trigger of a one-time job starts its pending execution instead.
+      case Reply.Placed(Job job, Instant due, _)
+          when command instanceof ManualRunCommand.TriggerJob -> {
+        SlotEntry pending = store.entry(job.number(), due);
+        allow(
+            job, due, pending == null || pending.isFirst() ? Integer.MAX_VALUE : pending.attempt());
+      }
       case Reply.LeasesTaken taken ->
           taken.leases().forEach(each -> leased(each.lease(), position));
       default -> {}
