@@ -53,8 +53,10 @@ record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff back
     return switch (successor) {
       case Successor.None _ ->
           inTime(backoff.next(spec.retry(), failures, result), failures, result);
-      case Successor.Waiting(int attempts) ->
-          inTime(backoff.next(spec.retry().shortened(), attempts, result), failures, result);
+      case Successor.Waiting(int attempts) when attempts >= RetryPolicy.QUICK_ATTEMPTS ->
+          new Next.Stop(null);
+      case Successor.Waiting _ ->
+          inTime(backoff.next(spec.retry().shortened(), failures, result), failures, result);
       case Successor.At following -> before(following, failures, result);
     };
   }

@@ -62,8 +62,10 @@ final class Conditions {
     }
     placementSeed = random.nextLong();
     keys = 1 + random.nextInt(3);
-    // A parent that holds its key can't get room while the jobs with that key fill its namespace.
-    waitsReleaseKeys = has(Condition.QUOTAS) || new SplittableRandom(seed).nextBoolean();
+    // Parents that hold their keys deadlock for longer than a history lasts if their children need
+    // each other's keys, or if the jobs with their key fill the namespace.
+    boolean mayDeadlock = has(Condition.QUOTAS) || (has(Condition.KEYS) && keys > 1);
+    waitsReleaseKeys = mayDeadlock || new SplittableRandom(seed).nextBoolean();
   }
 
   boolean has(Condition condition) {

@@ -335,6 +335,7 @@ final class WaitsEndOnTime extends Promise {
     return key != null
         && queueOf(ticket).concurrencyOf(key) == 1
         && queueOf(ticket).keyBackoff() != Queue.KeyBackoff.RELEASE
+        && job.spec().placement().key() != null
         && job.spec().policies().holdKey() == null;
   }
 
