@@ -209,7 +209,8 @@ class OneRetryPolicyTest {
     create("deposit", new JobValues().set(JobSchema.CONCURRENCY_KEY, "account"));
     run(MINUTE);
     JobId id = new JobId("deposit");
-    simulation.askServices(it -> it.pauses().pause(id, null, null, true, null, Precondition.none()));
+    simulation.askServices(
+        it -> it.pauses().pause(id, null, null, true, null, Precondition.none()));
     simulation.sleep(DAY.multipliedBy(2));
     simulation.advance(STEP);
     simulation.resume("deposit");

@@ -227,7 +227,9 @@ class OverlapDeadlockTest {
   private GrantedLease runOnce(String id, Overlap overlap) {
     parents.create(
         id,
-        ParentFixture.job(KEY).set(JobSchema.OVERLAP_POLICY, overlap).set(JobSchema.HOLD_KEY, holdKey));
+        ParentFixture.job(KEY)
+            .set(JobSchema.OVERLAP_POLICY, overlap)
+            .set(JobSchema.HOLD_KEY, holdKey));
     GrantedLease lease = parents.take();
     workers.report(lease, COMPLETE);
     return lease;
@@ -250,10 +252,12 @@ class OverlapDeadlockTest {
   }
 
   private void limitKeysTo(int shares) {
-    Queue queue = Queue.unlimited("work").copy(it -> {
- it.keyConcurrency = shares;
- it.keyBackoff = Queue.KeyBackoff.HOLD;
-});
+    Queue queue =
+        Queue.unlimited("work")
+            .copy(it -> {
+              it.keyConcurrency = shares;
+              it.keyBackoff = Queue.KeyBackoff.HOLD;
+            });
     simulation.apply(new QueueCommand.PutQueue(queue, true));
   }
 

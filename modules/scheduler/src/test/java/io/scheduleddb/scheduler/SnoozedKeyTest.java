@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// With `hold_key: false`, a snooze keeps its concurrency key, unless it may be waiting for jobs that
-/// need the key.
+/// With `hold_key: false`, a snooze keeps its concurrency key, unless it may be waiting for jobs
+/// that need the key.
 @Tag("extended")
 class SnoozedKeyTest {
   private static final String KEY = "tenant";

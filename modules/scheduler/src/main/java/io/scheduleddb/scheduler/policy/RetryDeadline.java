@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The time after which no retry of an execution is due: the earlier end of `max_age` and
-/// `give_up_after`. The state machine uses it too, so a change needs a new log format. Only
-/// the leader extends it by the [RetryDelays].
+/// `give_up_after`. The state machine uses it too, so a change needs a new log format. Only the
+/// leader extends it by the [RetryDelays].
 ///
 /// @param length the value of the field that applies
 /// @param isMaxAge whether that field is `max_age`
@@ -31,7 +31,8 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
       Supplier<List<Attempt>> attempts,
       Instant failedAt) {
     boolean readsHistory = policy.giveUpAfter() != null && !entry.isFirst();
-    List<Attempt.Result> failures = readsHistory ? failures(entry, notes, attempts.get()) : List.of();
+    List<Attempt.Result> failures =
+        readsHistory ? failures(entry, notes, attempts.get()) : List.of();
     return of(
         policy,
         endOfMaxAge(policy, entry, notes),
@@ -63,8 +64,8 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
     return (resumed != null && resumed.isAfter(due) ? resumed : due).plus(policy.maxAge());
   }
 
-  /// Returns the failed attempts since the last redelivery, progress or suspension.
-  /// A shutdown isn't a failure.
+  /// Returns the failed attempts since the last redelivery, progress or suspension. A shutdown
+  /// isn't a failure.
   static List<Attempt.Result> failures(
       SlotEntry entry, NoteStore.Reader notes, List<Attempt> attempts) {
     int before = RetryBudget.attemptsBefore(notes, entry);

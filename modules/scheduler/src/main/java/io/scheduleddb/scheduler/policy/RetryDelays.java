@@ -13,8 +13,8 @@ import java.util.Objects;
 final class RetryDelays {
   private RetryDelays() {}
 
-  /// Returns the sum of the gaps between attempts, beyond the longest delay that each could have had.
-  /// Ordinary lateness is ignored.
+  /// Returns the sum of the gaps between attempts, beyond the longest delay that each could have
+  /// had. Ordinary lateness is ignored.
   ///
   /// @param currentStart when the attempt after `failures` began
   static Duration total(RetryPolicy policy, List<Attempt.Result> failures, Instant currentStart) {

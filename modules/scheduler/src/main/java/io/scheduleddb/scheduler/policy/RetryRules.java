@@ -137,7 +137,8 @@ public final class RetryRules {
     List<Attempt.Result> failures =
         policy.giveUpAfter() == null || entry.isFirst()
             ? List.of()
-            : RetryDeadline.failures(entry, store.notes(), store.attempts(entry.job(), entry.due()));
+            : RetryDeadline.failures(
+                entry, store.notes(), store.attempts(entry.job(), entry.due()));
     Instant since = failedAt;
     if (!failures.isEmpty()) {
       StoredLease lease = store.leases().lease(entry.job(), entry.due());

@@ -170,10 +170,7 @@ public final class ParentsFollowControls extends Promise {
     }
     Started current =
         started.computeIfAbsent(
-            List.of(lease.job(), lease.due()),
-            _ ->
-                new Started(
-                    lease, hasKey && holdsKey(job)));
+            List.of(lease.job(), lease.due()), _ -> new Started(lease, hasKey && holdsKey(job)));
     current.isSuspended = false;
   }
 

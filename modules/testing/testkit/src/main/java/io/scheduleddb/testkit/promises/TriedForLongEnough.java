@@ -85,7 +85,8 @@ final class TriedForLongEnough extends Promise {
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();
-    boolean mayEndEarly = policy.stopsAtNextExecution()
+    boolean mayEndEarly =
+        policy.stopsAtNextExecution()
             && history.recurring()
             && !record.entry().cause().origin().isRedeliveryOrBackfill();
     return isFinal

@@ -128,8 +128,8 @@ final class LongPoll {
     return leases.isEmpty() && (!goesOn || isDisconnected || poll.isSuperseded()) ? null : leases;
   }
 
-  /// Returns until when to leave a retry that this worker has failed to another worker,
-  /// or null if none is waiting. The leader would otherwise always win the race for it.
+  /// Returns until when to leave a retry that this worker has failed to another worker, or null if
+  /// none is waiting. The leader would otherwise always win the race for it.
   ///
   /// @param handler that of the retry, or null if the poll hasn't found one
   private @Nullable Long handOver(@Nullable String handler) {
