@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -38,6 +39,23 @@ class ReleasedDataIT {
 
   /// A node extends an overdue lease when it starts, to give the holder time to report.
   private static final Pattern LEASE_EXPIRY = Pattern.compile(".* leases? (\\d+ )?expires_at");
+
+  private static final Map<String, Object> FORMER_SHORT =
+      Map.of(
+          "max_attempts",
+          5.0,
+          "initial_backoff",
+          "PT1S",
+          "multiplier",
+          2.0,
+          "max_backoff",
+          "PT5M",
+          "jitter",
+          "full");
+
+  /// Matches the differences that a new retry policy causes, after the path of its job.
+  private static final String UPGRADED_FIELDS =
+      "(/status)? (retry (max_attempts|multiplier|max_backoff)|updated_at|revision): .*";
 
   @TempDir private Path folder;
 
@@ -157,19 +175,44 @@ class ReleasedDataIT {
   private static void assertSaysTheSame(Path fixture, ServerProcess node) throws Exception {
     ApiClient api = readyApi(node);
     List<String> differences = new ArrayList<>();
+    List<String> upgraded = new ArrayList<>();
     List<String> responses = Files.readAllLines(fixture.resolve("answers.txt"));
     for (String line : responses) {
       int space = line.indexOf(' ');
       String path = line.substring(0, space);
       Map<String, @Nullable Object> now = api.get(path).json();
-      compare(path, Json.object(line.substring(space)), now, differences);
+      Map<String, @Nullable Object> then = Json.object(line.substring(space));
+      if (hasFormerShortPolicy(then)) {
+        upgraded.add(path);
+        Await.LONG.untilValue(
+            path + " has the default backoffs",
+            () -> api.get(path).body(),
+            it -> it.contains("\"multiplier\":3"));
+      }
+      compare(path, then, now, differences);
     }
+    for (String job : upgraded) {
+      differences.removeIf(it -> it.matches(Pattern.quote(job) + UPGRADED_FIELDS));
+    }
+    // Responses omit the value that is now the default.
+    differences.removeIf(it -> it.endsWith(" retry until_next_execution: true is now null"));
     assertTrue(responses.size() > 50, "answers are missing");
     assertEquals(List.of(), differences, node::lastOutput);
     Path lease = fixture.resolve("lease.txt");
     if (Files.exists(lease)) {
       new SavedWork(api).assertContinues(Files.readAllLines(lease));
     }
+  }
+
+  /// Returns whether a response is an unfinished job whose retry policy the upgrade must replace.
+  private static boolean hasFormerShortPolicy(Map<String, @Nullable Object> job) {
+    return (job.containsKey("concurrency_key") || job.containsKey("fixed_delay"))
+        && job.get("retry") instanceof Map<?, ?> retry
+        && FORMER_SHORT.entrySet().stream()
+            .allMatch(it -> it.getValue().equals(retry.get(it.getKey())))
+        && !retry.containsKey("max_age")
+        && !retry.containsKey("give_up_after")
+        && Set.of("pending", "in_progress", "paused").contains(job.get("status"));
   }
 
   /// Records where `now` lacks or changes a value of `then`.
