@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
@@ -16,10 +17,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /// A directed history of calls that start after their term has ended, which the next leader must
 /// wait for. It has no other faults. The promises of the main history must hold.
 final class LateCallsHistory {
+  private static final String URL = "http://receiver.test/";
   private static final Duration MAX_SKEW = Duration.ofMillis(SimulationSettings.CLOCK_OFF_MS);
 
   /// Long enough for a takeover, and for the call to be repeated.
@@ -42,6 +45,7 @@ final class LateCallsHistory {
     cluster.advance(Duration.ofSeconds(2));
     reelectWhileDelegateConnects();
     deposeLeaderWhoseClockIsAhead();
+    addUrlWhileDeposedLeaderDecides();
     recorder.end(leader());
     LeftoverCheck.checkEqual(cluster);
   }
@@ -49,7 +53,7 @@ final class LateCallsHistory {
   /// A delegate that misses the election sends its request within its permit.
   private void reelectWhileDelegateConnects() {
     SimulatedNode leader = leader();
-    Instant due = createJob("delegated");
+    Instant due = createJob("delegated", URL);
     Duration connecting = SimulationSettings.FENCE.minusMillis(100 + random.nextInt(1_200));
     followers().forEach(node -> node.callSender().delayConnections(connecting));
     advanceTo(due.plusMillis(100));
@@ -69,10 +73,28 @@ final class LateCallsHistory {
     SimulatedNode successor = followers().get(random.nextInt(2));
     deposed.setClock(MAX_SKEW);
     successor.setClock(MAX_SKEW.negated());
-    Instant due = createJob("deposed");
+    Instant due = createJob("deposed", URL);
     // The leader makes the call itself after it has waited 250 ms for a delegate.
     advanceTo(due.minus(SimulationSettings.FENCE).plusMillis(300 + random.nextInt(600)));
     electWithout(deposed, successor);
+  }
+
+  /// A deposed leader decides that a job needs no call, and its command reaches the log after the
+  /// job has got a URL.
+  private void addUrlWhileDeposedLeaderDecides() {
+    cluster.nodes().forEach(node -> node.setClock(Duration.ZERO));
+    SimulatedNode deposed = leader();
+    SimulatedNode successor = followers().get(random.nextInt(2));
+    Instant due = createJob("uncalled", null);
+    advanceTo(due.minusMillis(1_000 + random.nextInt(1_000)));
+    deposed.isolate();
+    cluster.elect(successor);
+    cluster.advance(Duration.ofMillis(500));
+    JobDraft withUrl = draft("uncalled", due, URL);
+    var _ = successor.ask(services -> services.jobs().replace(withUrl, Precondition.none()));
+    cluster.advance(Duration.ofSeconds(2));
+    deposed.heal();
+    cluster.advance(RECOVERY);
   }
 
   private void electWithout(SimulatedNode isolated, SimulatedNode elected) {
@@ -85,21 +107,25 @@ final class LateCallsHistory {
 
   /// Creates a job and returns its due time, which is so far into a slot that the slot is granted
   /// more than a fence window earlier.
-  private Instant createJob(String id) {
+  private Instant createJob(String id, @Nullable String url) {
     SimulatedNode leader = leader();
     Instant due = leader.clock().truncatedTo(ChronoUnit.MINUTES).plusSeconds(65);
-    JobValues job =
-        new JobValues()
-            .set(JobSchema.ID, id)
-            .set(JobSchema.TIMESTAMP, due)
-            .set(JobSchema.WEBHOOK_URL, "http://receiver.test/");
-    JobDraft draft = new JobDraft(job, id, null, NamespaceName.DEFAULT);
+    JobDraft draft = draft(id, due, url);
     JobHistory history = recorder.history(new JobId(id));
     history.requests().askCreation(leader.clock());
     var _ =
         Objects.requireNonNull(leader.ask(services -> services.jobs().create(draft)).reply())
             .thenAccept(reply -> recorder.replied(leader, history, reply));
     return due;
+  }
+
+  private static JobDraft draft(String id, Instant due, @Nullable String url) {
+    JobValues job =
+        new JobValues()
+            .set(JobSchema.ID, id)
+            .set(JobSchema.TIMESTAMP, due)
+            .set(JobSchema.WEBHOOK_URL, url);
+    return new JobDraft(job, id, null, NamespaceName.DEFAULT);
   }
 
   /// Advances to a time on the leader's clock.
