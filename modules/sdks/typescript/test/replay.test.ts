@@ -13,6 +13,7 @@ import {
   type JobRequest,
   type LeasedJob,
   type Middleware,
+  ScheduledDb,
   type WorkerOptions,
 } from '../src/index.js';
 import { lostParts } from '../src/replay/stored-errors.js';

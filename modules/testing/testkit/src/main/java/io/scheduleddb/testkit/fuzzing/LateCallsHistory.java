@@ -86,13 +86,13 @@ final class LateCallsHistory {
     SimulatedNode deposed = leader();
     SimulatedNode successor = followers().get(random.nextInt(2));
     Instant due = createJob("uncalled", null);
-    advanceTo(due.minusMillis(1_000 + random.nextInt(1_000)));
+    advanceTo(due.minusMillis(200 + random.nextInt(200)));
     deposed.isolate();
     cluster.elect(successor);
-    cluster.advance(Duration.ofMillis(500));
+    cluster.advance(Duration.ofMillis(100));
     JobDraft withUrl = draft("uncalled", due, URL);
     var _ = successor.ask(services -> services.jobs().replace(withUrl, Precondition.none()));
-    cluster.advance(Duration.ofSeconds(2));
+    cluster.advance(Duration.ofMillis(400));
     deposed.heal();
     cluster.advance(RECOVERY);
   }
