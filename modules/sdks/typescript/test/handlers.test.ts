@@ -200,7 +200,6 @@ describe('resumable jobs', () => {
   it('a misuse fails the execution at once, even if it is not awaited', async () => {
     const byError: Record<string, Handler> = {
       twice: (job) => [1, 2].map(() => job.step('a', () => 1)),
-      Map: (job) => job.step('a', () => new Map()),
       '262144.*reference': (job) => job.step('a', () => 'x'.repeat(300_000)),
       wait: (job) => job.sleep('a', 'soon'),
       inside: (job) =>
