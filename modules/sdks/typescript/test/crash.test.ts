@@ -71,6 +71,8 @@ it('a killed worker reports nothing, so the server suggests a crash', async () =
 it('a stopped worker leaves no listener behind', async () => {
   const listeners = () => [process.listenerCount('exit'), process.listenerCount('uncaughtExceptionMonitor')];
   const before = listeners();
-  await node().client.work('q', { run() {} }).stop();
+  await node()
+    .client.work('q', { run() {} })
+    .stop();
   assert.deepEqual(listeners(), before);
 });

@@ -108,7 +108,9 @@ export class LeaseSteps {
     const message = `the value of the step "${step}" was not stored: ${reason}`;
     return this.pass.isOver
       ? new TypeError(message)
-      : this.pass.reject(`${message}. Return only the part that you need, and rename the step or redeliver with restart`);
+      : this.pass.reject(
+          `${message}. Return only the part that you need, and rename the step or redeliver with restart`,
+        );
   }
 
   /** Stores what has led to a call before it has an effect: a caught failure, or the outcome of a race. */
