@@ -113,7 +113,7 @@ class TenantOutageTest {
 
   @Test
   void everyLimitHoldsNoJobFailsAndNoTenantWaitsForAnother() {
-    run(Queue.KeyBackoff.RELEASE);
+    run();
 
     assertEquals(Map.of(JobStatus.COMPLETED, (long) jobs.size()), statuses());
     assertEquals(QUEUE_CONCURRENCY, peakConcurrency(calls));
@@ -133,18 +133,9 @@ class TenantOutageTest {
     assertTrue(smallWait.compareTo(MAX_WAIT) <= 0, "a small tenant waited " + smallWait);
   }
 
-  @Test
-  void keysThatAreHeldInABackoffLoseJobs() {
-    run(Queue.KeyBackoff.HOLD);
-
-    Map<JobStatus, Long> statuses = statuses();
-    assertTrue(
-        statuses.getOrDefault(JobStatus.FAILED, 0L) >= 3 * SMALL_TENANTS, statuses::toString);
-  }
-
-  private void run(Queue.KeyBackoff backoff) {
+  private void run() {
     SimulatedNode first = cluster.nodes().getFirst();
-    var _ = first.submit(new QueueCommand.PutQueue(queue(backoff), false));
+    var _ = first.submit(new QueueCommand.PutQueue(queue(), false));
     cluster.advance(Duration.ofMillis(100));
     plan(LARGE, Simulation.in(5), LARGE_BACKLOG);
     for (int i = 0; i < SMALL_TENANTS; i++) {
@@ -168,7 +159,7 @@ class TenantOutageTest {
     cluster.advance(Duration.ofHours(1));
   }
 
-  private static Queue queue(Queue.KeyBackoff backoff) {
+  private static Queue queue() {
     return new Queue(
         "crm",
         null,
@@ -182,7 +173,7 @@ class TenantOutageTest {
         new Queue.Order(true, false),
         SMALL_LIMITS.rate(),
         null,
-        backoff,
+        Queue.KeyBackoff.BY_LIMIT,
         new KeyOverrides(Map.of(LARGE, LARGE_LIMITS)));
   }
 

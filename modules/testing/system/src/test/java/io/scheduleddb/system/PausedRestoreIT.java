@@ -87,6 +87,6 @@ class PausedRestoreIT {
     Job job = client.jobs().retry("a");
     assertTrue(job.isRetrying());
     assertEquals(Optional.of(1), job.attemptsMade());
-    assertEquals(Optional.of(5), job.attemptsLimit());
+    assertEquals(Optional.of(14), job.attemptsLimit());
   }
 }
