@@ -103,8 +103,9 @@ final class JobEndpointsTest {
             + "\"webhook_url\":\"https://h:8443/x?y=z\",\"webhook_method\":\"PUT\","
             + "\"webhook_headers\":{\"Authorization\":\"Bearer t\",\"X-B\":\"é\"},"
             + "\"webhook_body\":\"raw\",\"payload\":[1.0,1e400],\"timeout\":\"PT1M30S\","
-            + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
-            + "\"max_backoff\":\"PT24H\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
+            + "\"retry\":{\"give_up_after\":\"PT24H\",\"max_attempts\":5,"
+            + "\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
+            + "\"max_backoff\":\"PT19H13M\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
             + "\"labels\":{\"team/x\":\"A \\\"b\\\"\",\"z\":\"1\"},"
             + "\"description\":\"Tägliches\","
             + "\"cron_normalized\":\"0 9 * * 1-5\",\"dst_gap\":\"run_after\","
@@ -382,7 +383,7 @@ final class JobEndpointsTest {
             + "\"local_time\":\"2026-01-02T00:00:00.000-05:00\"},"
             + "{\"scheduled_at\":\"2026-01-03T05:00:00.000Z\","
             + "\"local_time\":\"2026-01-03T00:00:00.000-05:00\"}],"
-            + "\"retry_summary\":\"5 attempts over 40 seconds\"}",
+            + "\"retry_summary\":\"5 attempts over 40 seconds, or until the next scheduled time\"}",
         server.get("/jobs/b/next?count=2").body());
     assertEquals(
         "{\"slots\":[{\"start\":\"2030-01-01T00:00:00.000Z\",\"end\":\"2030-01-01T00:00:10.000Z\","

@@ -17,13 +17,15 @@ final class RetryDelays {
   /// had. Ordinary lateness is ignored.
   ///
   /// @param currentStart when the attempt after `failures` began
-  static Duration total(RetryPolicy policy, List<Attempt.Result> failures, Instant currentStart) {
+  /// @param current the number of that attempt within its retry budget
+  static Duration total(
+      RetryPolicy policy, List<Attempt.Result> failures, Instant currentStart, int current) {
     Duration total = Duration.ZERO;
     for (int i = 0; i < failures.size(); i++) {
       Attempt.Result failure = failures.get(i);
       Duration requested = Objects.requireNonNullElse(failure.retryAfter(), Duration.ZERO);
-      Instant latestDue =
-          failure.endedAt().plus(Collections.max(List.of(policy.backoff(i + 1), requested)));
+      Duration backoff = policy.backoff(current - failures.size() + i);
+      Instant latestDue = failure.endedAt().plus(Collections.max(List.of(backoff, requested)));
       Instant start = i + 1 < failures.size() ? failures.get(i + 1).startedAt() : currentStart;
       Duration late = Duration.between(latestDue, start);
       total = MisfireRules.isBacklog(late) ? total.plus(late) : total;

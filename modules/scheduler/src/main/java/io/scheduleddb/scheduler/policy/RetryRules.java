@@ -144,7 +144,9 @@ public final class RetryRules {
       StoredLease lease = store.leases().lease(entry.job(), entry.due());
       boolean isLeased = lease != null && lease.attempt() == entry.attempt();
       Instant start = isLeased ? lease.timing().leasedAt() : startedAt;
-      since = failures.getFirst().endedAt().plus(RetryDelays.total(policy, failures, start));
+      int current = entry.attempt() - RetryBudget.attemptsBefore(store.notes(), entry);
+      Duration delays = RetryDelays.total(policy, failures, start, current);
+      since = failures.getFirst().endedAt().plus(delays);
     }
     Instant endOfMaxAge = RetryDeadline.endOfMaxAge(policy, entry, store.notes());
     return new RetryPlanner(spec, RetryDeadline.of(policy, endOfMaxAge, since), backoff);
