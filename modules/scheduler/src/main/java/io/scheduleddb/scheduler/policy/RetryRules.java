@@ -142,8 +142,10 @@ public final class RetryRules {
     Instant since = failedAt;
     if (!failures.isEmpty()) {
       StoredLease lease = store.leases().lease(entry.job(), entry.due());
-      boolean isLeased = lease != null && lease.attempt() == entry.attempt();
-      Instant start = isLeased ? lease.timing().leasedAt() : startedAt;
+      Instant start =
+          lease != null && lease.attempt() == entry.attempt()
+              ? lease.timing().leasedAt()
+              : startedAt;
       int current = entry.attempt() - RetryBudget.attemptsBefore(store.notes(), entry);
       Duration delays = RetryDelays.total(policy, failures, start, current);
       since = failures.getFirst().endedAt().plus(delays);
