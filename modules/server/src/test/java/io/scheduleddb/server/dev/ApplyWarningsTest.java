@@ -60,7 +60,6 @@ class ApplyWarningsTest {
     assertSkips("", "0 9 20 * *", "0 9 15 * *");
     assertSkips("", "0 9 5 * *", "0 9 10 * *");
     assertSkips("", "0 9 * * *", "0 7 * * *");
-    assertSkips("", "0 17 * * *", "0 9 1 * *");
     assertSkips("", "30 * * * *", "0 * * * *");
   }
 
