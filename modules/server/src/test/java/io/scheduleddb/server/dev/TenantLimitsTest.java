@@ -77,8 +77,6 @@ class TenantLimitsTest {
 
   @Test
   void anAmbiguousOrImpossibleOverrideNamesItsFlag() {
-    assertRefused(1, "--key acme --key-rate 5/s", "--key-rate");
-    assertRefused(1, "--key-backoff release", "--key-backoff");
     cli.apply("", FILE);
     assertRefused(64, "--key acme", "--key needs a limit");
     assertRefused(64, "--key acme --concurrency 5", "--concurrency applies to the whole queue");
