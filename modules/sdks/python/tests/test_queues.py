@@ -75,9 +75,7 @@ def test_keys_have_their_own_limits_which_an_update_merges(app):
         "release",
         {"acme": {"rate": rate}, "rate": changes["rate"]},
     )
-    assert (
-        not {"key_backoff", "key_overrides"} & app.queues.update("crm", key_backoff=None, key_overrides=None).keys()
-    )
+    assert not {"key_backoff", "key_overrides"} & app.queues.update("crm", key_backoff=None, key_overrides=None).keys()
 
 
 @pytest.mark.parametrize("method", ["set", "update"])

@@ -1496,7 +1496,7 @@ export interface RetryPolicy {
   max_age?: string;
   /** Omitted if the default applies */
   on?: string[];
-  /** Omitted if `true` */
+  /** Omitted for the default policy */
   until_next_execution?: boolean;
   after_shutdown?: boolean;
 }

@@ -4031,7 +4031,7 @@ components:
         jitter: {type: string, x-extensible-enum: [none, full], description: '`none` or `full`'}
         max_age: {type: string, example: PT30S}
         'on': {type: array, items: {type: string}, description: 'Omitted if the default applies'}
-        until_next_execution: {type: boolean, description: 'Omitted if `true`'}
+        until_next_execution: {type: boolean, description: 'Omitted for the default policy'}
         after_shutdown: {type: boolean}
     Job:
       type: object

@@ -228,6 +228,21 @@ class ExclusiveKeysTest {
   }
 
   @Test
+  void keyBackoffHoldIsAcceptedDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_5;
+    Queue queue =
+        Queue.unlimited("work")
+            .copy(it -> {
+              it.keyConcurrency = 2;
+              it.keyBackoff = Queue.KeyBackoff.HOLD;
+            });
+    simulation.askServices(it -> it.queues().put(queue, null));
+    delayFirst(ParentFixture.job(KEY), FAIL);
+
+    assertEquals(List.of("second"), polled());
+  }
+
+  @Test
   void aBackoffKeepsItsShareDuringARollingUpgrade() {
     simulation.format = LogFormat.VERSION_1_5;
     set(it -> it.keyConcurrency = 2);

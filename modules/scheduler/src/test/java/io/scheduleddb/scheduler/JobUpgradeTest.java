@@ -99,6 +99,14 @@ class JobUpgradeTest {
   }
 
   @Test
+  void nothingIsSentDuringARollingUpgrade() {
+    store("keyed", "a", RetryPolicy.FORMER_SHORT, 9_000);
+    simulation.advance(Duration.ofSeconds(5));
+
+    assertEquals(0, simulation.tooNewCommands);
+  }
+
+  @Test
   void allPagesAreUpgradedAndLaterJobsKeepTheirPolicy() {
     for (int i = 0; i < 300; i++) {
       store("job" + i, "key", RetryPolicy.FORMER_SHORT, 9_000);

@@ -44,6 +44,12 @@ class RandomHistoryTest {
     assertNoFailures(SeedRunner.play(SCHEDULERS, 7_801_822, 7_801_822, MAX_FAILURES));
   }
 
+  /// In this history, one log entry gives a job an earlier schedule and cancels it.
+  @Test
+  void aJobThatIsCancelledWithItsEditOwesNoLaterTimes() {
+    assertNoFailures(SeedRunner.play(SCHEDULERS, 13_500_798, 13_500_798, MAX_FAILURES));
+  }
+
   private static void assertNoFailures(SeedRunner.Result result) {
     List<FailedHistoryException> failed = result.failures();
     assertTrue(

@@ -94,6 +94,9 @@ final class Simulation implements AutoCloseable {
   /// The format of new entries; a command that needs a newer one is refused.
   int format = LogFormat.NEWEST;
 
+  /// The number of commands that needed a newer [#format].
+  int tooNewCommands;
+
   /// The reported disk shortage, or null.
   @Nullable String shortage;
 
@@ -333,6 +336,7 @@ final class Simulation implements AutoCloseable {
 
   CompletableFuture<Reply> submit(Command command) {
     if (LogFormat.of(command) > Math.max(format, LogFormat.OLDEST_WRITTEN)) {
+      tooNewCommands++;
       return CompletableFuture.failedFuture(
           new ProblemException(Problem.Kind.NOT_UPGRADED, "a node runs an older version"));
     }

@@ -729,9 +729,12 @@ public final class JobSchema {
                 boolean stops = spec.retry().stopsAtNextExecution();
                 return stops == spec.retry().isDefault() ? null : stops;
               })
-              .shownAs(spec -> spec.retry().stopsAtNextExecution() ? null : false)
+              .shownAs(spec -> {
+                boolean stops = spec.retry().stopsAtNextExecution();
+                return stops && spec.retry().isDefault() ? null : stops;
+              })
               .optional(RETRY, 8)
-              .reply("Omitted if `true`"),
+              .reply("Omitted for the default policy"),
           "If `true`, the default, retries stop at the job's next scheduled time");
 
   public static final JobField<Boolean> AFTER_SHUTDOWN =

@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LeaseCommand;
@@ -76,7 +78,17 @@ public final class ReplicatedQueueService implements QueueService {
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected) {
     check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null, expected));
+    try {
+      return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null, expected));
+    } catch (ProblemException e) {
+      if (e.problem().kind() != Problem.Kind.NOT_UPGRADED
+          || queue.keyBackoff() != Queue.KeyBackoff.HOLD) {
+        throw e;
+      }
+      // Release 1.5 stores `hold` as an omitted value, which holds every key until all nodes are
+      // upgraded.
+      return put(queue.copy(it -> it.keyBackoff = Queue.KeyBackoff.BY_LIMIT), paused, expected);
+    }
   }
 
   @Override

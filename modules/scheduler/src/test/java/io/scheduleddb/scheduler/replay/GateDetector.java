@@ -78,7 +78,7 @@ public final class GateDetector implements Predicate<String> {
           "CustomerIsolationTest#aReceiverThatHangsFillsItsQueueDuringARollingUpgrade",
           "CustomerIsolationTest#acceptedCallbacksFillTheirQueueDuringARollingUpgrade",
           "ExclusiveKeysTest#aSleepReleasesItsKeyDuringARollingUpgrade",
-          "JobUpgradeTest#onlyUnfinishedJobsWithAKeyOrAFixedDelayAndTheShortPolicyChange",
+          "JobUpgradeTest#nothingIsSentDuringARollingUpgrade",
           "ExclusiveKeysTest#aBackoffKeepsItsShareDuringARollingUpgrade",
           "PendingExecutionTest#aTriggerAddsAConcurrentExecutionDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",

@@ -194,8 +194,6 @@ class ReleasedDataIT {
     for (String job : upgraded) {
       differences.removeIf(it -> it.matches(Pattern.quote(job) + UPGRADED_FIELDS));
     }
-    // Responses omit the value that is now the default.
-    differences.removeIf(it -> it.endsWith(" retry until_next_execution: true is now null"));
     assertTrue(responses.size() > 50, "answers are missing");
     assertEquals(List.of(), differences, node::lastOutput);
     Path lease = fixture.resolve("lease.txt");

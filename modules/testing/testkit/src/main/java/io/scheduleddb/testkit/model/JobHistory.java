@@ -204,6 +204,10 @@ public final class JobHistory {
       lifecycle.log(logged);
       exemptionRules.log(logged);
     }
+    if (logged.reply() instanceof Reply.Stored stored) {
+      // A cancellation in the same entry hides this time from `observe`.
+      reached = Objects.requireNonNullElse(stored.job().nextDue(), reached);
+    }
     if (logged.command() instanceof CalendarCommand.RescheduleJob move
         && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
         && moved) {
