@@ -111,8 +111,8 @@
     <!-- Maven's default order depends on the file system, and so differs between clones. -->
     <test.order>alphabetical</test.order>
     <!-- The program sets this locale when it starts, which tests of its parts skip. With the default sizes, loading and
-         compiling classes causes full collections. -->
-    <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m ${test.agent}</test.common>
+         compiling classes causes full collections. Temporary files go where Maven's do. -->
+    <test.common>-Duser.language=en -Duser.country=US "-Djava.io.tmpdir=${java.io.tmpdir}" -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m ${test.agent}</test.common>
     <!-- Most nodes that tests start do little work, so they also compile later. Load tests set their own options. -->
     <test.node.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.node.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->

@@ -6,9 +6,20 @@ unsuitable() {
   exit 1
 }
 
+# Prints the free kilobytes in the directory $1, or nothing if they are unknown.
+free_space() {
+  df -P -k "$1" 2>/dev/null | sed -n '2s/.* \([0-9][0-9]*\)  *[0-9][0-9]*% .*/\1/p'
+}
+
+# Succeeds if /dev/shm has $1 MB of free space, and programs can run from it.
+has_memory_directory() {
+  free=$(free_space /dev/shm)
+  [ "${free:-0}" -ge $(($1 * 1024)) ] && [ -w /dev/shm ] && ! grep -q -s '^[^ ]* /dev/shm .*noexec' /proc/mounts
+}
+
 # Requires $2 MB of free space in the directory $1. $3 is a further remedy.
 require_space() {
-  free=$(df -P -k "$1" 2>/dev/null | sed -n '2s/.* \([0-9][0-9]*\)  *[0-9][0-9]*% .*/\1/p')
+  free=$(free_space "$1")
   [ -z "$free" ] || [ "$free" -ge $(($2 * 1024)) ] ||
     unsuitable "$1 has $((free / 1024)) MB free, but $2 MB are needed. Free some space${3:+, or $3}."
 }

@@ -20,6 +20,7 @@ public final class GateDetector implements Predicate<String> {
   /// The tests of limits too high for a compact log, and of defects that no released log contains.
   private static final List<String> TESTS =
       List.of(
+          "JobUpgradeTest#nothingIsSentDuringARollingUpgrade",
           "OpenLimitTest#aTriggerIsRefusedOnceAllNodesAreUpgraded",
           "PhaseRulesTest#inFormat18AnyReplacementRenewsTheDeadlineOfATicket",
           "RequestRecordsTest#aGeneratedKeyLastsADayDuringARollingUpgrade",
@@ -78,7 +79,6 @@ public final class GateDetector implements Predicate<String> {
           "CustomerIsolationTest#aReceiverThatHangsFillsItsQueueDuringARollingUpgrade",
           "CustomerIsolationTest#acceptedCallbacksFillTheirQueueDuringARollingUpgrade",
           "ExclusiveKeysTest#aSleepReleasesItsKeyDuringARollingUpgrade",
-          "JobUpgradeTest#nothingIsSentDuringARollingUpgrade",
           "ExclusiveKeysTest#aBackoffKeepsItsShareDuringARollingUpgrade",
           "PendingExecutionTest#aTriggerAddsAConcurrentExecutionDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",

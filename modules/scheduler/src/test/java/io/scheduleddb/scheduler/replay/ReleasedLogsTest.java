@@ -10,9 +10,11 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.QueueCommand;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,32 +38,24 @@ class ReleasedLogsTest {
     return LogFiles.list(LogFiles.RELEASED);
   }
 
-  static Stream<Path> largeFiles() {
-    return files().stream().filter(ReleasedLogsTest::isLarge);
-  }
-
-  static Stream<Path> smallFiles() {
-    return files().stream().filter(file -> !isLarge(file));
-  }
-
-  private static boolean isLarge(Path file) {
-    return file.toFile().length() > 20_000;
+  /// Returns the logs of the previous release, whose nodes apply entries beside today's.
+  static List<Path> newestFiles() {
+    Path newest =
+        files().stream()
+            .map(Path::getParent)
+            .max(Comparator.comparing(it -> Version.parse(it.getFileName().toString())))
+            .orElseThrow();
+    return LogFiles.list(newest);
   }
 
   @ParameterizedTest
-  @MethodSource("smallFiles")
+  @MethodSource("files")
   void replaysOnSqlite(Path file, @TempDir Path directory) {
     assertReplays(file, log -> Replica.onSqlite(log, directory), Replay.BATCH);
   }
 
   @ParameterizedTest
-  @MethodSource("largeFiles")
-  void replaysLargeFilesOnSqlite(Path file, @TempDir Path directory) {
-    replaysOnSqlite(file, directory);
-  }
-
-  @ParameterizedTest
-  @MethodSource("files")
+  @MethodSource("newestFiles")
   void replaysInMemoryWithTheSameStateAfterEveryEntry(Path file) {
     assertReplays(file, Replica::inMemory, 1);
   }

@@ -30,7 +30,8 @@ public final class FreePorts {
     String name = "scheduled-db-ports-" + System.getProperty("user.name");
     try {
       return FileChannel.open(
-          Path.of(System.getProperty("java.io.tmpdir"), name),
+          // Runs with different temporary directories share the ports.
+          Path.of("/tmp", name),
           StandardOpenOption.CREATE,
           StandardOpenOption.WRITE);
     } catch (IOException e) {
