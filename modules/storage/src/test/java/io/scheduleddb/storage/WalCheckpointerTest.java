@@ -108,8 +108,7 @@ final class WalCheckpointerTest {
       try {
         writer.enter();
         for (int number = 1; number <= 3; number++) {
-          new JobTable(writer).insert(large(number), null, null);
-          writer.commit();
+          commit(writer, large(number));
           checkpointer.committed(writer);
         }
         assertEquals(List.of(), relocatable);
@@ -128,20 +127,56 @@ final class WalCheckpointerTest {
 
   @Test
   void theWriterCheckpointsTheRemainderSoThatTheLogRestarts() throws IOException {
-    int jobs = 0;
-    try (SqliteJobStore store = open()) {
-      // Opening has checkpointed on this thread too.
-      relocatable.clear();
-      // A background checkpoint that ends between two commits leaves no remainder.
-      while (jobs < 40 || (jobs < 400 && !relocatable.contains(Thread.currentThread()))) {
-        jobs++;
-        write(store, jobs % 4 == 0 ? large(jobs) : StoreSamples.once(jobs));
+    SessionFactory opening = new SessionFactory(new StorageOptions(file, 1, 1024, 1024, LOG_PAGES));
+    try (Session writer = opening.writer(new MigrationProgress());
+        Session reader = opening.reader();
+        WalCheckpointer checkpointer =
+            new WalCheckpointer(
+                LOG_PAGES,
+                () -> {},
+                opening.reader(),
+                StoreSamples.NO_FAILURE,
+                new Stopwatch(took -> relocatable.add(Thread.currentThread())))) {
+      writer.enter();
+      for (int number = 1; number <= 3; number++) {
+        commit(writer, large(number));
       }
-      long pages = Files.size(Path.of(file + "-wal")) / 4096;
-      assertTrue(pages <= (WalCheckpointer.BLOCKING_FACTOR + 1) * LOG_PAGES, "pages: " + pages);
-      assertTrue(relocatable.contains(Thread.currentThread()), relocatable::toString);
-      assertEquals(jobs, store.reader().jobs(JobFilter.ALL, 0, 1000).size());
+      // This read keeps the next commit out of the background checkpoint, however fast the disk is.
+      assertEquals("3", reader.ask("SELECT count(*) FROM job"));
+      commit(writer, StoreSamples.once(4));
+      checkpointer.committed(writer);
+      Await.LONG.until("the background checkpoint has ended", () -> !relocatable.isEmpty());
+      reader.rollback();
+
+      Await.LONG.until(
+          "the writer has checkpointed",
+          () -> {
+            checkpointer.committed(writer);
+            return relocatable.contains(Thread.currentThread());
+          });
+      commit(writer, StoreSamples.once(5));
+      assertTrue(logPages() <= LOG_PAGES, "pages: " + logPages());
     }
+  }
+
+  @Test
+  void continuousCommitsKeepTheLogShort() throws IOException {
+    try (SqliteJobStore store = open()) {
+      for (int job = 1; job <= 80; job++) {
+        write(store, job % 4 == 0 ? large(job) : StoreSamples.once(job));
+        assertTrue(logPages() <= (WalCheckpointer.BLOCKING_FACTOR + 1) * LOG_PAGES, "job " + job);
+      }
+      assertEquals(80, store.reader().jobs(JobFilter.ALL, 0, 1000).size());
+    }
+  }
+
+  private static void commit(Session writer, Job job) {
+    new JobTable(writer).insert(job, null, null);
+    writer.commit();
+  }
+
+  private long logPages() throws IOException {
+    return Files.size(Path.of(file + "-wal")) / 4096;
   }
 
   @Test

@@ -27,7 +27,8 @@ final class JobEndpointsTest {
           + "\"misfire_policy\":\"fire_all\",\"webhook_url\":\"http://h/x\","
           + "\"webhook_method\":\"POST\",\"webhook_body\":\"envelope\",\"timeout\":\"PT30S\","
           + "\"retry\":{\"max_attempts\":5,\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
-          + "\"max_backoff\":\"PT24H\",\"jitter\":\"full\"},\"delivery\":\"at_least_once\"";
+          + "\"max_backoff\":\"PT24H\",\"jitter\":\"full\",\"until_next_execution\":true},"
+          + "\"delivery\":\"at_least_once\"";
   private static final String STATE =
       "\"created_at\":\"2026-01-02T03:04:05.006Z\",\"updated_at\":\"2026-01-02T03:04:05.006Z\",";
   private static final String ONCE_JOB =
@@ -105,7 +106,8 @@ final class JobEndpointsTest {
             + "\"webhook_body\":\"raw\",\"payload\":[1.0,1e400],\"timeout\":\"PT1M30S\","
             + "\"retry\":{\"give_up_after\":\"PT24H\",\"max_attempts\":5,"
             + "\"initial_backoff\":\"PT1S\",\"multiplier\":3,"
-            + "\"max_backoff\":\"PT19H13M\",\"jitter\":\"none\"},\"delivery\":\"at_most_once\","
+            + "\"max_backoff\":\"PT19H13M\",\"jitter\":\"none\","
+            + "\"until_next_execution\":true},\"delivery\":\"at_most_once\","
             + "\"labels\":{\"team/x\":\"A \\\"b\\\"\",\"z\":\"1\"},"
             + "\"description\":\"Tägliches\","
             + "\"cron_normalized\":\"0 9 * * 1-5\",\"dst_gap\":\"run_after\","

@@ -86,6 +86,8 @@ public final class GateDetector implements Predicate<String> {
           "OldLimitsTest#apiKeysAreLimitedPerCluster",
           "OldLimitsTest#calendarsAreUnlimited");
 
+  private static final int LOGS_BEFORE_TESTS = 50;
+
   private final List<ProbedLog> logs =
       LogFiles.readAll(LogFiles.RELEASED).stream()
           .filter(log -> log.steps().stream().anyMatch(step -> step.format() < LogFormat.NEWEST))
@@ -104,9 +106,12 @@ public final class GateDetector implements Predicate<String> {
   @Override
   public boolean test(String site) {
     String gate = Probes.gate(site, true);
-    return logs.stream().anyMatch(log -> log.detects(gate))
+    List<ProbedLog> reaching = logs.stream().filter(log -> log.gates().contains(gate)).toList();
+    // A gate that only a test detects can be reached by nearly every log.
+    return reaching.stream().limit(LOGS_BEFORE_TESTS).anyMatch(log -> log.detects(gate))
         || TESTS.stream()
-            .anyMatch(test -> gatesByTest.get(test).contains(gate) && !passes(test, gate));
+            .anyMatch(test -> gatesByTest.get(test).contains(gate) && !passes(test, gate))
+        || reaching.stream().skip(LOGS_BEFORE_TESTS).anyMatch(log -> log.detects(gate));
   }
 
   private static boolean passes(String test, String forcedGate) {

@@ -41,7 +41,7 @@ final class RetryOnParserTest {
       })
   void acceptsVariantsAndNormalizesThem(String written, String shown) {
     String job = created(written);
-    assertTrue(job.contains("\"on\":" + shown + "}"), job);
+    assertTrue(job.contains("\"on\":" + shown + ","), job);
   }
 
   @ParameterizedTest

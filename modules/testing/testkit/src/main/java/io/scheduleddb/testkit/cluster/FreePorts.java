@@ -29,11 +29,9 @@ public final class FreePorts {
   private static FileChannel openReservations() {
     String name = "scheduled-db-ports-" + System.getProperty("user.name");
     try {
+      // Runs with different temporary directories share the ports.
       return FileChannel.open(
-          // Runs with different temporary directories share the ports.
-          Path.of("/tmp", name),
-          StandardOpenOption.CREATE,
-          StandardOpenOption.WRITE);
+          Path.of("/tmp", name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
