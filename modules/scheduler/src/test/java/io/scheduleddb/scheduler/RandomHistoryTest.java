@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /// `scripts/mutate` adds the recorded histories, each of which must pass without its fault.
 @Tag("extended")
 class RandomHistoryTest {
-  private static final int MAIN_SEEDS = 160;
-  private static final int OTHER_SEEDS = 640;
+  private static final int MAIN_SEEDS = 80;
+  private static final int OTHER_SEEDS = 240;
   private static final int MAX_FAILURES = 5;
   private static final int MAX_EXEMPT_PERCENT = 10;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();

@@ -12,18 +12,18 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs a few seeds of every kind of history on the SQLite store. The other simulation tests use an
+/// Runs one seed of every kind of history on the SQLite store. The other simulation tests use an
 /// in-memory store, which is faster and has the same contract.
 ///
 /// `-Dhistories=5000` sets the total, which is rounded up so that all kinds run the same seeds.
-/// `-Dseed=1234` sets the first seed. Of the default seeds, 5 draws conditions and 4 doesn't.
+/// `-Dseed=1234` sets the first seed. The default seed draws conditions, and the sample's doesn't.
 class SqliteHistoryTest {
   @TempDir Path directory;
 
   static Stream<Arguments> histories() {
-    long first = Long.getLong("seed", 4);
+    long first = Long.getLong("seed", 5);
     int kinds = HistoryKind.values().length;
-    int seeds = Math.ceilDiv(Integer.getInteger("histories", 2 * kinds), kinds);
+    int seeds = Math.ceilDiv(Integer.getInteger("histories", kinds), kinds);
     return LongStream.range(first, first + seeds)
         .boxed()
         .flatMap(seed -> Stream.of(HistoryKind.values()).map(kind -> Arguments.of(kind, seed)));

@@ -79,7 +79,7 @@ class ImageRunIT {
             "scheduled_db_disk_used_ratio",
             "process_resident_memory_bytes")) {
       assertTrue(text.contains(counted + " "), counted);
-      assertFalse(text.contains(counted + " 0.0"), counted);
+      assertFalse(text.contains(counted + " 0.0\n"), counted);
     }
   }
 
