@@ -6,7 +6,6 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,7 +85,7 @@ public final class TemporarySqliteStores implements TemporaryStores {
     clear();
     // Small caches suffice for a few thousand rows.
     var options = new StorageOptions(folder.resolve("scratch.db"), 1, 2 * 1024, 1024, 1_000);
-    try (JobStore store = SqliteJobStore.open(options, FAILED, Telemetry.Store.NONE)) {
+    try (JobStore store = EmptyStores.open(options, FAILED, Telemetry.Store.NONE)) {
       return work.apply(store);
     } finally {
       clear();

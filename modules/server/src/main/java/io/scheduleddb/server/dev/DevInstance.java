@@ -11,6 +11,7 @@ import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.scheduler.testclock.SteppedScheduler;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
+import io.scheduleddb.server.data.EmptyStores;
 import io.scheduleddb.server.data.TemporarySqliteStores;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
@@ -52,7 +53,7 @@ final class DevInstance implements AutoCloseable {
     this.folder = folder;
     this.failStop = failStop;
     this.store =
-        SqliteJobStore.open(
+        EmptyStores.open(
             StorageOptions.of(folder.resolve("scheduled.db")), failStop, telemetry.store());
     // Uses the system clock, because receivers check signature timestamps against it.
     HttpCallSender callSender = new HttpCallSender(options.callSender(InstantSource.system()));
