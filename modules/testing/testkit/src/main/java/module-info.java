@@ -4,6 +4,7 @@
 module io.scheduleddb.testkit {
   requires transitive io.scheduleddb.api;
   requires transitive java.net.http;
+  requires java.instrument;
   requires java.logging;
   requires jdk.httpserver;
   requires jakarta.json;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// a [LogFeature]; never change the recorded results.
 @Tag("extended")
 class ReleasedLogsTest {
+  private static final int LARGE_BYTES = 200_000;
+
   static List<Path> files() {
     return LogFiles.list(LogFiles.RELEASED);
   }
@@ -48,10 +51,27 @@ class ReleasedLogsTest {
     return LogFiles.list(newest);
   }
 
+  /// The large files of older releases are left out, because opening their stores takes minutes.
+  static Stream<Path> sqliteFiles() {
+    List<Path> newest = newestFiles();
+    return files().stream()
+        .filter(file -> newest.contains(file) || file.toFile().length() < LARGE_BYTES);
+  }
+
+  static Stream<Path> otherFiles() {
+    return files().stream().filter(Predicate.not(sqliteFiles().toList()::contains));
+  }
+
   @ParameterizedTest
-  @MethodSource("files")
+  @MethodSource("sqliteFiles")
   void replaysOnSqlite(Path file, @TempDir Path directory) {
     assertReplays(file, log -> Replica.onSqlite(log, directory), Replay.BATCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherFiles")
+  void replaysInMemory(Path file) {
+    assertReplays(file, Replica::inMemory, Replay.BATCH);
   }
 
   @ParameterizedTest

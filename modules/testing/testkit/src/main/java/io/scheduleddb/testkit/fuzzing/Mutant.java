@@ -24,6 +24,7 @@ final class Mutant implements AutoCloseable {
 
   private final URLClassLoader loader;
   private final String schedulers;
+  private final Path directory;
   private final Path report;
 
   /// Compiles the mutation into `directory`, which also receives the report of a failed history.
@@ -39,6 +40,7 @@ final class Mutant implements AutoCloseable {
     }
     this.loader = new URLClassLoader(path.toArray(URL[]::new), unaffected(mutation, schedulers));
     this.schedulers = schedulers.getName();
+    this.directory = directory;
     this.report = directory.resolve("output.txt");
   }
 
@@ -66,6 +68,24 @@ final class Mutant implements AutoCloseable {
     String[] arguments = {"-cp", CLASS_PATH, "-d", classes.toString(), source.toString()};
     if (ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments) != 0) {
       throw new IllegalStateException("the mutation doesn't compile: " + messages);
+    }
+  }
+
+  /// Returns whether a history breaks the same promise when the mutation is applied to this JVM's
+  /// own classes, which are already compiled. That is several times faster than [#search], but
+  /// misses mutations that change an initializer or remove a lambda.
+  boolean reproduces(Detection recorded) throws IOException {
+    Optional<Redefinition> applied = Redefinition.apply(directory);
+    if (applied.isEmpty()) {
+      return false;
+    }
+    try (Redefinition _ = applied.get()) {
+      long seed = recorded.seed();
+      return recorded
+          .text()
+          .equals(EntryPoint.search(schedulers, recorded.kind().text(), seed, seed, report));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the mutated simulation couldn't be run", e);
     }
   }
 

@@ -82,7 +82,7 @@ public final class Mutate {
       print(mutation, "NOT FOUND");
       return false;
     }
-    if (!passes.computeIfAbsent(new History(found.kind(), found.seed()), this::passesUnchanged)) {
+    if (!passesUnchanged(found)) {
       print(mutation, found.text() + " ALSO FAILS WITHOUT THE MUTATION");
       return false;
     }
@@ -91,17 +91,21 @@ public final class Mutate {
     return true;
   }
 
-  private boolean passesUnchanged(History history) {
-    return SeedRunner.play(schedulers, history.kind(), history.seed(), history.seed(), 1)
-        .failures()
-        .isEmpty();
+  private boolean passesUnchanged(Detection found) {
+    return passes.computeIfAbsent(
+        new History(found.kind(), found.seed()),
+        it -> SeedRunner.play(schedulers, it.kind(), it.seed(), it.seed(), 1).failures().isEmpty());
   }
 
-  private Optional<Detection> find(Mutation mutation, Mutant mutant) {
+  private Optional<Detection> find(Mutation mutation, Mutant mutant) throws IOException {
     Detection recorded = options.triesRecorded() ? seeds.get(mutation.name()) : null;
     if (recorded == null) {
       searches++;
       return mutant.search(options.only(), options.from(), options.to());
+    }
+    // The unchanged history runs first, so that no class is initialized under the mutation.
+    if (passesUnchanged(recorded) && mutant.reproduces(recorded)) {
+      return Optional.of(recorded);
     }
     Optional<Detection> found = mutant.search(recorded.kind(), recorded.seed(), recorded.seed());
     if (found.isPresent()) {
