@@ -41,7 +41,7 @@ class ReleasedLogsTest {
     return LogFiles.list(LogFiles.RELEASED);
   }
 
-  /// Returns the logs of the previous release, whose nodes apply entries beside today's.
+  /// Returns the logs of the previous release, whose nodes share a log with today's in an upgrade.
   static List<Path> newestFiles() {
     Path newest =
         files().stream()

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.spi.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/// The product and the simulation with one [Mutation] applied, in a class loader of their own.
+/// The product and the simulation with one [Mutation] applied, in a class loader of their own or,
+/// during [#reproduces], in this JVM's.
 ///
 /// Only the mutated file is compiled, so a mutation can't change a constant that other files
 /// inline. The classes that can refer to it are loaded again from this JVM's class path.
