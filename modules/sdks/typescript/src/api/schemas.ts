@@ -1190,14 +1190,19 @@ export interface EventRequest {
   name: string;
   /** Any JSON value of at most 256 KB. The default is null */
   value?: unknown;
+  /**
+   * Identifies the event among those with its name. Events with an ID queue up, and a known ID changes nothing. Without
+   * one, only the first value of the name is stored
+   */
+  id?: string;
 }
 
 export interface EventReceipt {
-  /** False if the name already had a value */
+  /** False if nothing was stored, because the `id` is known or, without one, the name already had a value */
   applied: boolean;
   /**
-   * The stored value. Omitted once the execution has completed, or if it differs from the one sent and the key lacks
-   * the scope `read`
+   * The value that is stored for the `id`, or else the first one of the name. Omitted once the execution has completed,
+   * or if it differs from the one sent and the key lacks the scope `read`
    */
   value?: unknown;
 }
@@ -1936,7 +1941,7 @@ export interface Step {
   name: string;
   /** From 2, if the handler has used the name before */
   use?: number;
-  /** `step`, `sleep`, `children`, `event`, or `failure` for a step whose error the handler has caught */
+  /** `step`, `sleep`, `children`, `event`, or `failure` for a step whose final failure the handler has caught */
   kind: 'step' | 'sleep' | 'children' | 'event' | 'failure' | (string & {});
   /** False until its wait is over */
   done: boolean;

@@ -920,7 +920,7 @@ paths:
             schema: {$ref: '#/components/schemas/EventRequest'}
       responses:
         '200':
-          description: The event is stored
+          description: The event is stored, or was stored before
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -953,7 +953,7 @@ paths:
             schema: {$ref: '#/components/schemas/EventRequest'}
       responses:
         '200':
-          description: The event is stored
+          description: The event is stored, or was stored before
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -1215,9 +1215,10 @@ paths:
       operationId: sendEventById
       summary: Send an event to an execution
       description: |
-        Stores a value for a handler that waits for this name, now or later. The first value is kept, so the request is safe
-        to repeat. It gets 409 with a `reason` if the execution has ended, has stopped waiting after a timeout, or belongs
-        to a recurring job and isn't due. It needs the scope `trigger`.
+        Stores a value for a handler that waits for this name, now or later. Events with an `id` queue up, and each wait
+        consumes one. Without an `id`, only the name's first value is stored. Either way, the request is safe to repeat.
+        A new event gets 409 with a `reason` if the execution has ended, or belongs to a recurring job and isn't due. So
+        does one without an `id` whose wait has timed out. It needs the scope `trigger`.
       requestBody:
         required: true
         content:
@@ -1225,7 +1226,7 @@ paths:
             schema: {$ref: '#/components/schemas/EventRequest'}
       responses:
         '200':
-          description: The event is stored
+          description: The event is stored, or was stored before
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -5295,14 +5296,15 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 128}
         value: {description: Any JSON value of at most 256 KB. The default is null}
+        id: {type: string, minLength: 1, maxLength: 128, description: 'Identifies the event among those with its name. Events with an ID queue up, and a known ID changes nothing. Without one, only the first value of the name is stored'}
 
     EventReceipt:
       type: object
       additionalProperties: true
       required: [applied]
       properties:
-        applied: {type: boolean, description: False if the name already had a value}
-        value: {description: 'The stored value. Omitted once the execution has completed, or if it differs from the one sent and the key lacks the scope `read`'}
+        applied: {type: boolean, description: 'False if nothing was stored, because the `id` is known or, without one, the name already had a value'}
+        value: {description: 'The value that is stored for the `id`, or else the first one of the name. Omitted once the execution has completed, or if it differs from the one sent and the key lacks the scope `read`'}
 
     SuspendRequest:
       type: object
@@ -5382,7 +5384,7 @@ components:
       properties:
         name: {type: string}
         use: {type: integer, format: int32, description: 'From 2, if the handler has used the name before'}
-        kind: {type: string, x-extensible-enum: [step, sleep, children, event, failure], description: '`step`, `sleep`, `children`, `event`, or `failure` for a step whose error the handler has caught'}
+        kind: {type: string, x-extensible-enum: [step, sleep, children, event, failure], description: '`step`, `sleep`, `children`, `event`, or `failure` for a step whose final failure the handler has caught'}
         done: {type: boolean, description: False until its wait is over}
         order: {type: integer, format: int32, description: 'Its position in the order of finishing, once it is done'}
         failures: {type: array, items: {$ref: '#/components/schemas/Child'}, description: 'The first three unsuccessful children of a group, with the start of their errors'}

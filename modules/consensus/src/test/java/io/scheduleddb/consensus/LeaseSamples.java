@@ -132,7 +132,8 @@ final class LeaseSamples {
         new LeaseCommand.ReportLeases(
             List.of(new LeaseCommand.Report(id, LeaseReport.Release.UNDELIVERED, null))));
     JobId job = new JobId("export");
-    all.put("send-event", new ManualRunCommand.SendEvent(job, time, "approval", "true"));
+    all.put("send-event", new ManualRunCommand.SendEvent(job, time, "approval", "true", null));
+    all.put("send-event-with-id", new ManualRunCommand.SendEvent(job, time, "paid", "30", "p-1"));
     String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
     Verdict failed = new Verdict.Final(Outcome.FAILED);
     all.put(

@@ -48,7 +48,7 @@ class EventRulesTest {
 
   private boolean send(JobId id) {
     return simulation
-        .askServices(it -> it.steps().sendEvent(id, null, "paid", "1", Precondition.none()))
+        .askServices(it -> it.steps().sendEvent(id, null, "paid", "1", null, Precondition.none()))
         .applied();
   }
 

@@ -229,7 +229,7 @@ class RequestRecordsTest {
   private void sendEvent(String id) {
     audited(
         "POST /jobs/{id}/events",
-        it -> it.steps().sendEvent(new JobId(id), null, "paid", "1", Precondition.none()));
+        it -> it.steps().sendEvent(new JobId(id), null, "paid", "1", null, Precondition.none()));
   }
 
   @ParameterizedTest

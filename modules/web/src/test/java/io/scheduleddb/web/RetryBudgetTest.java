@@ -86,6 +86,17 @@ class RetryBudgetTest {
   }
 
   @Test
+  void theUndoAfterAFinalFailureHasItsOwnRetries() {
+    JsonObject lease = retry(start(), "charge");
+    worker.report(200, lease, "step", "{'name':'charge','failure':true,'after':0}");
+
+    assertTrue(resets(lease, "charge (failed)"));
+    lease = retry(lease, "release");
+    assertFalse(resets(lease, "charge (failed)"));
+    assertFinal(lease);
+  }
+
+  @Test
   void anyNewStepIsProgressAfterACrash() {
     JsonObject lease = afterCrash();
     assertTrue(resets(lease, "any"));

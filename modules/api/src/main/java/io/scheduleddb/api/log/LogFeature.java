@@ -218,7 +218,9 @@ public enum LogFeature {
   /// work. The jobs of earlier releases get the default retry policy.
   EXCLUSIVE_KEYS(VERSION_2_0),
   /// A job that the server has paused stays unhealthy until it is resumed, even after a success.
-  PAUSE_OUTLASTS_SUCCESS(VERSION_2_0);
+  PAUSE_OUTLASTS_SUCCESS(VERSION_2_0),
+  /// The step that marks a final failure resets the retry budget.
+  FAILURES_RESET_BUDGET(VERSION_2_0);
 
   private final int since;
 

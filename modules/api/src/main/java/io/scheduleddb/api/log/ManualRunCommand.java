@@ -106,10 +106,11 @@ public sealed interface ManualRunCommand extends Command {
     }
   }
 
-  /// Stores the value of an event for an open execution, unless the name has one.
+  /// Stores the value of an event for an open execution, unless it repeats an earlier one.
   ///
   /// @param value JSON text
-  record SendEvent(JobId id, Instant due, String name, String value)
+  /// @param eventId identifies the event among those with its name; null for a name's only value
+  record SendEvent(JobId id, Instant due, String name, String value, @Nullable String eventId)
       implements ManualRunCommand, ClientCommand<Reply.EventSent>, StoringCommand {}
 
   /// Redelivers a finished execution.
@@ -244,9 +245,13 @@ public sealed interface ManualRunCommand extends Command {
                   out.time(2, it.due());
                   out.text(3, it.name());
                   out.text(4, it.value());
+                  out.maybeText(5, it.eventId());
                 })
-                .read(
-                    in -> new SendEvent(new JobId(in.text(1)), in.time(2), in.text(3), in.text(4)))
+                .read(in ->
+                    new SendEvent(
+                        new JobId(in.text(1)), in.time(2), in.text(3), in.text(4), in.maybeText(5)))
+                .since(
+                    it -> it.eventId() == null ? LogFormat.OLDEST_WRITTEN : LogFormat.VERSION_2_0)
                 .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .stores(it -> it.value().length())

@@ -35,15 +35,17 @@ public interface StepService {
 
   /// The stored value of an event.
   ///
-  /// @param applied false if the name had a value before
+  /// @param applied false if the request repeats an earlier event
   /// @param value JSON text, or null if the execution has completed since
-  record Event(boolean applied, @Nullable String value) {}
+  /// @param warnings why the handler may never read it
+  record Event(boolean applied, @Nullable String value, List<String> warnings) {}
 
   /// Stores the value of an event, and ends the wait for it.
   ///
   /// @param due null for the execution of a one-time job
+  /// @param eventId null for the only value of the name
   Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, Precondition expected);
+      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected);
 
   /// Returns when an execution with steps or suspensions first started, or null for any other.
   ///

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes the ordinary steps and waits from which the SDKs build `tryStep` and `waitForAny`.
-/// Only descriptions of an execution use this; the state machine doesn't know these calls.
+/// Descriptions of an execution use this. The state machine knows only [#GIVEN_UP].
 public final class CallConventions {
   /// Follows the name of a `tryStep` in the name of the sleep between its tries.
   public static final String BACKOFF = " (backoff)";
@@ -13,7 +13,7 @@ public final class CallConventions {
   /// The only member of the value of a failed try.
   public static final String FAILED = "(failed)";
 
-  /// Follows the name of a `tryStep` in the name of the empty step after its last failed try.
+  /// Follows the name of a step in the name of the empty step that marks its final failure.
   public static final String GIVEN_UP = " (failed)";
 
   /// Follows the name of a `waitForAny` in the name of the step that stores its winner.

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param group empty unless `kind` is `CHILDREN`
 /// @param storedOrder see [#order]; 0 if it isn't done, or if release 1.2 stored it
 /// @param isExpiredEvent whether it is a wait for an event that has timed out
+/// @param hasEventId whether it is an event that was sent with an ID, so that others may follow
 public record StoredStep(
     String name,
     Kind kind,
@@ -23,13 +24,14 @@ public record StoredStep(
     @Nullable Instant until,
     ChildGroup group,
     int storedOrder,
-    boolean isExpiredEvent) {
+    boolean isExpiredEvent,
+    boolean hasEventId) {
   /// What the name stands for.
   public enum Kind {
     STEP,
     SLEEP,
     CHILDREN,
-    /// A step that threw, and whose handler continued to a wait. Its value describes the error.
+    /// A step that has failed, and whose handler has continued. Its value describes the error.
     FAILURE,
     /// A step whose value another caller stores.
     EVENT;
@@ -47,7 +49,7 @@ public record StoredStep(
   /// Returns a step that isn't done, and whose wait hasn't begun.
   public static StoredStep of(String name, Kind kind, int number, int attempt, Instant startedAt) {
     return new StoredStep(
-        name, kind, number, attempt, startedAt, null, null, ChildGroup.EMPTY, 0, false);
+        name, kind, number, attempt, startedAt, null, null, ChildGroup.EMPTY, 0, false, false);
   }
 
   /// Returns the position of a step that is done in the order of finishing, from 1. Release 1.2
@@ -102,27 +104,26 @@ public record StoredStep(
         deadline,
         children,
         end == null ? 0 : storedOrder,
-        isExpiredEvent);
+        isExpiredEvent,
+        hasEventId);
+  }
+
+  private StoredStep with(int order, boolean isExpired, boolean hasId) {
+    return new StoredStep(
+        name, kind, number, attempt, startedAt, endedAt, until, group, order, isExpired, hasId);
   }
 
   public StoredStep withOrder(int order) {
-    return new StoredStep(
-        name, kind, number, attempt, startedAt, endedAt, until, group, order, isExpiredEvent);
+    return with(order, isExpiredEvent, hasEventId);
+  }
+
+  public StoredStep withEventId() {
+    return with(storedOrder, isExpiredEvent, true);
   }
 
   /// Returns a copy that has reached its deadline.
   public StoredStep expired() {
-    return new StoredStep(
-        name,
-        kind,
-        number,
-        attempt,
-        startedAt,
-        endedAt,
-        until,
-        group,
-        storedOrder,
-        kind == Kind.EVENT);
+    return with(storedOrder, kind == Kind.EVENT, hasEventId);
   }
 
   /// Returns a copy whose wait has begun.

@@ -52,10 +52,16 @@ final class ExecutionCommands {
             "JSON",
             "value of the event, or @FILE to read it from a file (default: null)")
         .option(
+            "--id",
+            "ID",
+            "ID of the event. Events with IDs queue up; without one, only a name's first is stored")
+        .option(
             "--execution",
             "TIME",
             "scheduled time or ID of the execution; required with the ID of a recurring job")
-        .examples("scheduled-db jobs send-event refund-42 approval --value '{\"approved\":true}'")
+        .examples(
+            "scheduled-db jobs send-event refund-42 approval --value '{\"approved\":true}'",
+            "scheduled-db jobs send-event invoice-7 payment --value 30 --id payment-2")
         .runsAgainstServer(ExecutionCommands::sendEvent);
   }
 
@@ -73,18 +79,23 @@ final class ExecutionCommands {
     if (value != null) {
       body.add("value", JobFlags.json("--value", value, invocation));
     }
+    String eventId = invocation.option("--id");
+    if (eventId != null) {
+      body.add("id", eventId);
+    }
     RequestUrl url =
         time == null
             ? RequestUrl.of("jobs", id, "events")
             : ExecutionArgument.at(id, time, invocation).url("events");
     boolean applied =
         JsonFields.isTrue(invocation.server().send("POST", url, body.build()).body(), "applied");
+    String repeated =
+        eventId == null
+            ? "was sent before, and keeps its first value; to send another, give it an --id"
+            : "with the ID \"%s\" was sent before; nothing changed".formatted(eventId);
     invocation
         .terminal()
-        .show(
-            "job/%s: event \"%s\" %s"
-                .formatted(
-                    id, name, applied ? "sent" : "was sent before, and keeps its first value"));
+        .show("job/%s: event \"%s\" %s".formatted(id, name, applied ? "sent" : repeated));
     return 0;
   }
 

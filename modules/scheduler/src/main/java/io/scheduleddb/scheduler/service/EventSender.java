@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Problem.Reason;
@@ -9,13 +11,16 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.StepService.Event;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
@@ -23,23 +28,56 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends one event, and finds its execution if the request names only a job.
 record EventSender(
-    CommandClient commandClient, JobId id, String name, String value, Precondition expected) {
+    CommandClient commandClient, JobId id, String name, String value, @Nullable String eventId, Precondition expected) {
   /// The most open executions of a job among which the recipient is searched.
   private static final int MAX_CANDIDATES = 100;
 
   Event sendTo(Instant execution) {
+    List<String> warnings = warnings(execution);
     Reply.EventSent sent =
         commandClient.submit(
-            id, expected, new ManualRunCommand.SendEvent(id, execution, name, value));
+            id, expected, new ManualRunCommand.SendEvent(id, execution, name, value, eventId));
     if (sent.applied()) {
-      return new Event(true, value);
+      return new Event(true, value, warnings);
     }
     StepRecords records = records(sent.job(), execution);
     String stored =
         records == null || records.state().isCompleted
             ? null
-            : records.value(records.currentEvent(name));
-    return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored));
+            : records.events(name).value(eventId);
+    return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored), List.of());
+  }
+
+  /// Returns why the handler may never read a new event. It is stored nonetheless, because only the
+  /// handler's code decides that.
+  private List<String> warnings(Instant due) {
+    JobStore.Reader reader = commandClient.reader();
+    Job job = reader.job(id);
+    SlotEntry entry = job == null ? null : reader.entry(job.number(), due);
+    StoredLease lease = entry == null ? null : reader.leases().lease(entry.job(), due);
+    if (entry == null || lease == null || entry.state() != LEASED) {
+      return List.of();
+    }
+    if (lease.phase().stop() != null) {
+      return List.of(
+          "the execution is being cancelled, so its handler may never read the event '%s'"
+              .formatted(name));
+    }
+    StepRecords records = lease.isSuspended() ? records(entry.job(), due) : null;
+    return records != null && hasStoppedWaiting(records)
+        ? List.of(
+            "the handler has stopped waiting for the event '%s', and reads it only if it waits for it again"
+                .formatted(name))
+        : List.of();
+  }
+
+  /// Returns whether the last wait has timed out, or a decided `waitForAny` has left it open.
+  private boolean hasStoppedWaiting(StepRecords records) {
+    StoredStep last = records.events(name).last();
+    return last != null
+        && (last.isDone()
+            ? last.isExpiredEvent()
+            : AwaitedWaits.of(records).stream().noneMatch(wait -> wait.name().equals(last.name())));
   }
 
   /// Follows the execution if it is postponed, triggered or unblocked during the request.

@@ -159,7 +159,7 @@ public record ReplicatedStepService(
 
   @Override
   public Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, Precondition expected) {
+      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected) {
     int bytes = Utf8Text.size(value);
     if (bytes > StepLimits.MAX_VALUE_BYTES) {
       throw new ProblemException(
@@ -167,7 +167,7 @@ public record ReplicatedStepService(
           "the value of the event has %d bytes, and the limit is %d; store large data elsewhere, and send its location"
               .formatted(bytes, StepLimits.MAX_VALUE_BYTES));
     }
-    EventSender sender = new EventSender(commandClient, id, name, value, expected);
+    EventSender sender = new EventSender(commandClient, id, name, value, eventId, expected);
     return due == null ? sender.sendToJob() : sender.sendTo(due);
   }
 

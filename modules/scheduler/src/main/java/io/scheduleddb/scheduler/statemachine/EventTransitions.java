@@ -13,11 +13,13 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import io.scheduleddb.scheduler.step.EventList;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
@@ -25,7 +27,8 @@ import java.time.Instant;
 import java.util.Objects;
 
 /// Stores events. An event is a step whose value comes from another caller, so one that precedes
-/// its wait is simply done when the handler gets there.
+/// its wait is simply done when the handler gets there. Events with IDs take consecutive uses of
+/// their name.
 final class EventTransitions {
   /// An execution that is due this soon counts as due, because the node that created it may have a
   /// clock that is ahead of the log.
@@ -45,10 +48,20 @@ final class EventTransitions {
     }
   }
 
-  /// Returns false if the name already has a value.
+  /// Returns false if the event repeats one that is stored.
   private static boolean store(Job job, SendEvent event, ApplyContext context) {
     StepRecords records = context.stepsOrEmpty(job.number(), event.due());
-    StoredStep step = records.step(records.currentEvent(event.name()));
+    EventList events = records.events(event.name());
+    String id = event.eventId();
+    if (events.has(id)) {
+      return false;
+    }
+    String name = event.name();
+    StoredStep step = events.last();
+    if (id != null && step != null && step.kind() == StoredStep.Kind.EVENT && step.isDone()) {
+      name = StepNames.of(name, StepNames.use(step.name()) + 1);
+      step = records.step(name);
+    }
     if (step != null && step.kind() != StoredStep.Kind.EVENT) {
       throw new ProblemException(
           Reason.CANNOT_WAIT, LeasedSteps.otherKind(step, StoredStep.Kind.EVENT));
@@ -63,16 +76,13 @@ final class EventTransitions {
                   step.until(),
                   isOpen ? "; the event can be sent again if the handler repeats the wait" : ""));
     }
-    if (step != null && step.isDone()) {
-      return false;
-    }
     int attempt = recipientAttempt(job, event, context);
     StepState state = records.state();
     if (step == null) {
       state.hasOnlyEvents = !state.hasSteps();
       step =
           StoredStep.of(
-              event.name(),
+              name,
               StoredStep.Kind.EVENT,
               LeasedSteps.countStep(state),
               attempt,
@@ -80,13 +90,11 @@ final class EventTransitions {
     }
     int bytes = Utf8Text.size(event.value());
     LeasedSteps.countValue(state, bytes);
-    if (!context.hasRoom(
-        job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, Overdraft.STEPS)) {
-      LeasedSteps.check(
-          StorageQuotas.moreBytes(
-              job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, context));
+    charge(job, (id == null ? 1L : 2L) * LeasedSteps.RECORD_BYTES + bytes, context);
+    if (id != null) {
+      events.putId(context.notes(), id, step);
+      step = step.withEventId();
     }
-    WriteBudgetTransitions.chargeSteps(LeasedSteps.RECORD_BYTES + (long) bytes, 0, context);
     records.putValue(context.notes(), step.name(), event.value());
     if (records.isOpenWait(step)) {
       Waits.end(step, records, context);
@@ -99,6 +107,13 @@ final class EventTransitions {
       records.save(context.notes());
     }
     return true;
+  }
+
+  private static void charge(Job job, long bytes, ApplyContext context) {
+    if (!context.hasRoom(job.id().namespace(), bytes, Overdraft.STEPS)) {
+      LeasedSteps.check(StorageQuotas.moreBytes(job.id().namespace(), bytes, context));
+    }
+    WriteBudgetTransitions.chargeSteps(bytes, 0, context);
   }
 
   /// Returns the attempt of the execution, or throws if that can't receive an event.

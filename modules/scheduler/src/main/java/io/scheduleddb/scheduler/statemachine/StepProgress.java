@@ -5,7 +5,10 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.step.CallConventions;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.List;
@@ -16,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// A step that handles an error must not be: a handler that undoes its work in the last attempt
 /// would be retried, and continue as if the work were still there. So a step counts only if it gets
 /// past what ended the previous attempt. The workers of release 1.2 expect a fixed budget.
+///
+/// The marker of a final failure gets past it too. No later pass runs the failed step again, so the
+/// undo or fallback that follows can have retries of its own.
 final class StepProgress {
   private StepProgress() {}
 
@@ -41,6 +47,10 @@ final class StepProgress {
 
   private static boolean isProgress(
       StepRecords records, int attempt, String name, boolean isLegacy, ApplyContext context) {
+    if (StepNames.plain(name).endsWith(CallConventions.GIVEN_UP)
+        && context.has(LogFeature.FAILURES_RESET_BUDGET)) {
+      return true;
+    }
     Attempt previous = previousAttempt(records, context);
     if (previous == null) {
       return false;

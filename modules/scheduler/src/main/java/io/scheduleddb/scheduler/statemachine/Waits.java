@@ -95,15 +95,24 @@ final class Waits {
         : awaited;
   }
 
-  /// Throws unless a wait is the first for its event, or follows one that has timed out.
+  /// Throws unless a wait is the first for its event, or follows a timeout or an event with an ID.
+  /// A sender that omits IDs can't send a second event, so a loop would silently lose all but one.
   private static void checkRepetition(String wait, StepRecords records) {
     int use = StepNames.use(wait);
-    StoredStep previous =
-        use == 1 ? null : records.step(StepNames.of(StepNames.plain(wait), use - 1));
-    if (use > 1 && (previous == null || !previous.isExpiredEvent())) {
+    if (use == 1) {
+      return;
+    }
+    String name = StepNames.plain(wait);
+    StoredStep previous = records.step(StepNames.of(name, use - 1));
+    if (previous == null || previous.kind() != StoredStep.Kind.EVENT || !previous.isDone()) {
       throw LeasedSteps.conflict(
-          "the wait for the event %s can begin only after use %d has timed out; an event has one value, so use a new name for another"
+          "the wait for the event %s can begin only after the wait for use %d has ended"
               .formatted(StepNames.quoted(wait), use - 1));
+    }
+    if (!previous.isExpiredEvent() && !previous.hasEventId()) {
+      throw LeasedSteps.conflict(
+          "the handler waits for the event \"%s\" again, but that was sent without an ID, so no other can follow; send each event with its own ID, or don't wait for this event again"
+              .formatted(name));
     }
   }
 

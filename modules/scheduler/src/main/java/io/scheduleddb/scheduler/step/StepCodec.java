@@ -55,6 +55,7 @@ final class StepCodec {
     out.maybeTime(17, step.group().activeAt());
     out.number(12, step.storedOrder());
     out.flag(13, step.isExpiredEvent());
+    out.flag(14, step.hasEventId());
   }
 
   static void write(ProtoWriter out, ChildRecord child) {
@@ -95,7 +96,8 @@ final class StepCodec {
             in.maybeTime(11),
             in.maybeTime(17)),
         in.small(12),
-        in.flag(13));
+        in.flag(13),
+        in.flag(14));
   }
 
   static ChildRecord child(String text) {

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. The [StepState]. Without it, the other records are never read.
 /// 2. For each generation: values, the records of [ChildList], marks, the list of open waits, and
-///    then the steps. So the records that a completion or a restart makes obsolete are one range,
-///    from [#FIRST_KEY].
+///    then the steps and the IDs of [EventList]. So the records that a completion or a restart
+///    makes obsolete are one range, from [#FIRST_KEY].
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
@@ -195,24 +195,6 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return get(VALUE, name);
   }
 
-  /// Returns the stored name of the latest wait for an event, or `name` if there is none. Each wait
-  /// follows the timeout of the previous use, so the uses have no gaps.
-  public String currentEvent(String name) {
-    StoredStep first = step(name);
-    int known = 1;
-    int highest = first != null && first.isExpiredEvent() ? state.steps : 1;
-    while (known < highest) {
-      int middle = (known + highest + 1) / 2;
-      StoredStep step = step(StepNames.of(name, middle));
-      if (step != null && step.kind() == StoredStep.Kind.EVENT) {
-        known = middle;
-      } else {
-        highest = middle - 1;
-      }
-    }
-    return StepNames.of(name, known);
-  }
-
   public List<String> marks() {
     return state.marks == 0
         ? List.of()
@@ -228,6 +210,10 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     marks.forEach(mark -> put(store, MARK, mark, ""));
     state.marks += marks.size();
     save(store);
+  }
+
+  public EventList events(String name) {
+    return new EventList(this, name);
   }
 
   public ChildList children(StoredStep group) {
@@ -251,11 +237,12 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     store.putNote(job, due, ExecutionNote.STEPS, StepCodec.encode(state::write));
   }
 
-  /// Gives the state, steps, values and marks to another execution of the job, which must have
-  /// none. Children and open waits can't move, because other records refer to their execution.
+  /// Gives the state, steps, values, marks and event IDs to another execution of the job, which
+  /// must have none. Children and open waits can't move, because other records refer to their
+  /// execution.
   public void moveTo(NoteStore.Writer store, Instant otherDue) {
     StepRecords other = new StepRecords(notes, job, otherDue, state);
-    for (String kind : List.of(VALUE, MARK, STEP)) {
+    for (String kind : List.of(VALUE, MARK, STEP, EventList.ID)) {
       range(kind, "", Math.max(StepLimits.MAX_STEPS, state.marks))
           .forEach((name, text) -> {
             put(store, kind, name, null);

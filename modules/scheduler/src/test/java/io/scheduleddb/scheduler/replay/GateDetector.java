@@ -81,6 +81,7 @@ public final class GateDetector implements Predicate<String> {
           "ExclusiveKeysTest#aSleepReleasesItsKeyDuringARollingUpgrade",
           "ExclusiveKeysTest#aBackoffKeepsItsShareDuringARollingUpgrade",
           "PendingExecutionTest#aTriggerAddsAConcurrentExecutionDuringARollingUpgrade",
+          "FinalFailureUpgradeTest#theMarkerIsNoProgressDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -48,8 +48,8 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
 
   @Override
   public Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, Precondition expected) {
-    return all.sendEvent(id, due, name, value, jobs.require(id, expected));
+      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected) {
+    return all.sendEvent(id, due, name, value, eventId, jobs.require(id, expected));
   }
 
   @Override

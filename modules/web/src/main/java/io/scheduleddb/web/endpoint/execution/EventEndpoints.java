@@ -23,11 +23,13 @@ public final class EventEndpoints {
       new ObjectReader<>(
           Map.of(
               "name", field(WaitForm::readName, (form, v) -> form.name = v),
-              "value", field(CompactJson::copy, (form, v) -> form.value = v)),
+              "value", field(CompactJson::copy, (form, v) -> form.value = v),
+              "id", field(WaitForm::readName, (form, v) -> form.id = v)),
           Set.of());
 
   private static final class Form {
     @Nullable String name;
+    @Nullable String id;
     String value = "null";
   }
 
@@ -59,6 +61,7 @@ public final class EventEndpoints {
                 due,
                 Objects.requireNonNull(form.name),
                 form.value,
+                form.id,
                 Precondition.none());
     JsonBuffer out = new JsonBuffer().open('{').name("applied").bool(event.applied());
     // Another sender's value is part of the history, which not every key may read.
@@ -66,6 +69,6 @@ public final class EventEndpoints {
         && (exchange.rights().mayRead() || event.value().equals(form.value))) {
       out.name("value").raw(event.value());
     }
-    return ApiResponse.ok(out.close('}'));
+    return ApiResponse.ok(out.close('}')).warning(event.warnings());
   }
 }
