@@ -13,7 +13,6 @@ export function billing(shop) {
       const customers = await job.step("list", () => shop.customers());
       const charges = customers.map((id) => ({ key: id, handler: "charge", payload: id }));
       const group = await job.children("charges", charges, { timeout: "6h" });
-      group.throwIfIncomplete();
       await job.step("report", async ({ idempotencyKey }) => {
         let total = 0;
         for await (const child of group.results()) total += Number(child.result);

@@ -7,7 +7,6 @@ import { ApiError, ScheduledDbError, UnavailableError } from './errors/errors.js
 import type { HandlerMethods, TaskHandler } from './tasks/handlers.js';
 import type { Handler } from './tasks/leased-job.js';
 import { findJava } from './test-node/java-finder.js';
-import { TEST_NODES } from './worker/test-clocks.js';
 import type { Worker, WorkerOptions } from './worker/worker.js';
 
 const START_TIMEOUT_MS = 60_000;
@@ -57,7 +56,6 @@ export class TestNode {
   ) {
     this.client = new ScheduledDb({ url, apiKey: '', namespace: 'default' });
     this.#stop = stop;
-    TEST_NODES.add(url.replace(/\/+$/, ''));
   }
 
   /** Starts a node on a free port, and waits until it is ready. */

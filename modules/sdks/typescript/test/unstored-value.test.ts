@@ -20,9 +20,8 @@ it('a step that returns a Response finishes once, if nothing uses its value', as
     assert.match(inspect(await job.step('plain', send)), /not stored/);
     await job.tryStep('tried', send);
     await job.step('outer', () => job.step('inner', send));
-    await Promise.all([job.step('parallel', send), job.sleep('short', '1m')]);
-    await Promise.allSettled([job.step('settled', () => ({ map: new Map() })), job.sleep('long', '2m')]);
-    await Promise.race([job.step('winner', send), job.sleep('deadline', '1d')]);
+    await job.all([() => job.step('parallel', send), () => job.sleep('short', '1m')]);
+    await Promise.allSettled([job.step('settled', () => ({ map: new Map() })), job.step('sibling', send)]);
     return job.step('returned', send);
   });
   assert.deepEqual([state, calls], ['completed', 6]);

@@ -13,6 +13,11 @@ export interface IdempotentOptions extends RequestOptions {
   idempotencyKey?: string | undefined;
 }
 
+export interface SendEventOptions extends RequestOptions {
+  /** Queues the event behind others with its name, unless this ID was sent before. Without one, the first value wins. */
+  id?: string | undefined;
+}
+
 export interface RevisionOptions extends RequestOptions {
   /** Applies the change only if the job still has this `revision`. */
   ifRevision?: number | undefined;

@@ -8,8 +8,13 @@ import { withClampedDelay } from './wait-durations.js';
 
 /** Validates the children of a task, and converts them to jobs. */
 export async function* childJobs(task: UntypedTask, children: Iterable<TaskChild<unknown>>): AsyncIterable<ChildJob> {
+  const { uniqueKey } = task;
   for (const { key, payload, ...options } of children) {
-    yield { ...requestOf(task, await validated(task, 'payload', payload), withClampedDelay(options)), key };
+    const copy = await validated(task, 'payload', payload);
+    yield {
+      ...requestOf(task, copy, withClampedDelay(options), uniqueKey && (() => uniqueKey(payload as never))),
+      key,
+    };
   }
 }
 

@@ -1,4 +1,4 @@
-import { type IdempotentOptions, once, path, type RequestOptions } from '../api/request.js';
+import { type IdempotentOptions, once, path, type RequestOptions, type SendEventOptions } from '../api/request.js';
 import type * as Api from '../api/schemas.js';
 import { pause, WAIT_MS } from '../http/transport.js';
 import { guardResult } from '../json/results.js';
@@ -78,14 +78,14 @@ export class Executions extends Resource {
   }
 
   /** Addresses the execution by its `execution_id`. */
-  sendEvent(executionId: string, name: string, value?: unknown, options?: RequestOptions): Promise<Api.EventReceipt>;
-  /** Sends an event to an open execution. The first value of a name wins, so it is safe to repeat. */
-  sendEvent(id: ExecutionId, name: string, value?: unknown, options?: RequestOptions): Promise<Api.EventReceipt>;
+  sendEvent(executionId: string, name: string, value?: unknown, options?: SendEventOptions): Promise<Api.EventReceipt>;
+  /** Sends an event to an open execution. It is safe to repeat. */
+  sendEvent(id: ExecutionId, name: string, value?: unknown, options?: SendEventOptions): Promise<Api.EventReceipt>;
   async sendEvent(
     id: ExecutionId | string,
     name: string,
     value?: unknown,
-    options?: RequestOptions,
+    options?: SendEventOptions,
   ): Promise<Api.EventReceipt> {
     return this.postEvent(routeOf(id), name, value, options);
   }

@@ -1,5 +1,12 @@
 import { type JobInput, withTextDelay } from '../api/job-input.js';
-import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from '../api/request.js';
+import {
+  type IdempotentOptions,
+  once,
+  path,
+  type RequestOptions,
+  type RevisionOptions,
+  type SendEventOptions,
+} from '../api/request.js';
 import type * as Api from '../api/schemas.js';
 import { NotFoundError } from '../errors/errors.js';
 import type { TransportRequest } from '../http/transport.js';
@@ -158,8 +165,8 @@ export class Jobs extends Resource {
     return this.act(path`/jobs/${id}/retry`, undefined, once(options, this.transport.timeoutMs));
   }
 
-  /** Sends an event to the execution of a one-time job. The first value of a name wins, so it is safe to repeat. */
-  async sendEvent(id: string, name: string, value?: unknown, options?: RequestOptions): Promise<Api.EventReceipt> {
+  /** Sends an event to the execution of a one-time job. It is safe to repeat. */
+  async sendEvent(id: string, name: string, value?: unknown, options?: SendEventOptions): Promise<Api.EventReceipt> {
     return this.postEvent(path`/jobs/${id}`, name, value, options);
   }
 

@@ -1,4 +1,4 @@
-import type { RequestOptions, RevisionOptions } from '../api/request.js';
+import type { RequestOptions, RevisionOptions, SendEventOptions } from '../api/request.js';
 import { NotFoundError } from '../errors/errors.js';
 import type { Transport } from '../http/transport.js';
 import { encodeRequest } from '../json/json.js';
@@ -60,8 +60,13 @@ export abstract class Resource {
     return this.transport.send('POST', route, { ...options, body, repeatable: true });
   }
 
-  protected postEvent<T>(owner: string, name: string, value: unknown, options: RequestOptions | undefined): Promise<T> {
-    const json = encodeRequest({ name, value }, true);
+  protected postEvent<T>(
+    owner: string,
+    name: string,
+    value: unknown,
+    { id, ...options }: SendEventOptions = {},
+  ): Promise<T> {
+    const json = encodeRequest({ name, value, id }, true);
     return this.transport.send('POST', `${owner}/events`, { ...options, json, repeatable: true });
   }
 

@@ -1,4 +1,4 @@
-import { inRange, type RequestOptions } from '../api/request.js';
+import { inRange, type RequestOptions, type SendEventOptions } from '../api/request.js';
 import type { EventReceipt, ExecutionDetails } from '../api/schemas.js';
 import { ApiError, ConflictError, messageOf, NotFoundError, UnavailableError } from '../errors/errors.js';
 import { outcomeError, WaitTimeoutError } from '../errors/outcome-errors.js';
@@ -128,11 +128,11 @@ export class JobHandle<Result = unknown> {
   }
 
   /**
-   * Sends the value that the handler gets from `job.waitForEvent`. The first value of a name wins.
+   * Sends the value that the handler gets from `job.waitForEvent`. It is safe to repeat.
    *
-   * @throws ConflictError if the job isn't due yet or has ended, or if the wait has timed out
+   * @throws ConflictError if the event can have no effect, because the job has ended or the wait has timed out
    */
-  async sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
+  async sendEvent(name: string, value?: unknown, options?: SendEventOptions): Promise<EventReceipt> {
     this.#requireOwnJob();
     return onceRelayed(this, options, () => this.#jobs.sendEvent(this.id, name, value, options));
   }

@@ -44,7 +44,7 @@ export type OneTimeOptions = TaskDefaults &
 
 /** A child for `job.children`, with a key that is unique in its group. */
 export type TaskChild<Payload> = TaskDefaults &
-  Pick<TaskJobOptions, 'delay' | 'timestamp'> & { key: string | number } & (undefined extends Payload
+  Pick<TaskJobOptions, 'delay' | 'timestamp' | 'unique_key'> & { key: string | number } & (undefined extends Payload
     ? { payload?: Payload }
     : { payload: Payload });
 

@@ -17,7 +17,9 @@ export interface World {
   pass: number;
   /** Works for a time, in milliseconds. */
   read(ms: number): Promise<void>;
-  effect(text: string): void;
+  /** @param apply is called if the effect happens, which a kill can prevent */
+  effect(text: string, apply?: () => void): void;
+  isAlive(): boolean;
   /** Runs a step whose effect is its name. */
   act(name: string, ms?: number): Promise<unknown>;
 }
@@ -28,14 +30,10 @@ export interface SimulationOptions {
   maxAttempts?: number;
   workTimeoutMs?: number;
   /** Is asked before and after every effect and request. */
-  fault?(): 'kill' | 'shutdown' | undefined;
+  fault?(isLastAttempt: boolean): 'kill' | 'shutdown' | undefined;
   latencyMs?(): number;
   /** How long the execution waits for a worker. */
   queuedMs?(): number;
-  /** Whether a pass leaves no marks, like those of the executions that release 1.3 stored. */
-  lacksMarks?(pass: number): boolean;
-  /** The state of a worker that has run other jobs. */
-  worker?: HandlerState;
   answers?: Record<string, number>;
 }
 
@@ -46,19 +44,27 @@ export class Simulation {
   readonly warnings: string[] = [];
   /** The time that the execution has occupied a worker. */
   leasedMs = 0;
-  /** The longest total time in one pass during which no read or step was running. */
+  /** The longest time for which a pass has run no read or step. */
   longestStallMs = 0;
-  readonly #worker: HandlerState;
+  #worker = this.#newWorker();
 
   constructor(
     readonly handler: SimulatedHandler,
     readonly options: SimulationOptions = {},
   ) {
     const onQueued = () => this.clock.after(options.queuedMs?.() ?? 0, () => this.#pass());
-    this.#worker = options.worker ?? new HandlerState('run', (message) => this.warnings.push(message));
     this.execution = new ModelExecution(this.clock, options.maxAttempts ?? 100, onQueued);
     Object.entries(options.answers ?? {}).forEach(([name, ms]) => this.execution.answers.set(name, ms));
     this.clock.after(0, () => this.#pass());
+  }
+
+  /** Makes another process run the following passes, as a deployment does. */
+  replaceWorker(): void {
+    this.#worker = this.#newWorker();
+  }
+
+  #newWorker(): HandlerState {
+    return new HandlerState('run', (message) => this.warnings.push(message));
   }
 
   /** The errors of the failed attempts, other than shutdowns. */
@@ -79,14 +85,17 @@ export class Simulation {
     const [pass, start, stopping] = [execution.passes, clock.now, new AbortController()];
     const isOpen = () => execution.passes === pass && execution.state === 'leased';
     let isAlive = true;
-    let [busyUntil, stallMs] = [start, 0];
+    let busyUntil = start;
+    const measureStall = () => {
+      this.longestStallMs = Math.max(this.longestStallMs, isOpen() ? clock.now - busyUntil : 0);
+    };
     const read = (ms: number) => {
-      stallMs += Math.max(0, clock.now - busyUntil);
+      measureStall();
       busyUntil = Math.max(busyUntil, clock.now + ms);
       return clock.pause(ms);
     };
     const survives = () => {
-      const fault = isOpen() && options.fault?.();
+      const fault = isOpen() && options.fault?.(lease.last_attempt === true);
       if (fault === 'kill') {
         isAlive = false;
         execution.fail();
@@ -104,16 +113,22 @@ export class Simulation {
       }
       await clock.pause(options.latencyMs?.() ?? 0);
       assert.ok(survives(), 'killed');
-      const stored = options.lacksMarks?.(pass) ? { ...report, marks: undefined } : report;
-      const response = structuredClone(execution.apply(JSON.parse(JSON.stringify(stored))));
+      const response = structuredClone(execution.apply(JSON.parse(JSON.stringify(report))));
       await clock.pause(options.latencyMs?.() ?? 0);
       assert.ok(survives(), 'killed');
       return response;
     };
+    const addChild = async (_method: string, _path: string, { json }: { json: string }) => {
+      const { name, use, jobs } = JSON.parse(json);
+      await clock.pause(options.latencyMs?.() ?? 0);
+      void (survives() && execution.addChild(name, use, jobs[0].delay) && this.effects.push(name));
+      assert.ok(survives(), 'killed');
+    };
+    const transport = { send: addChild } as LeaseOrigin['transport'];
     const facts = { id: 'a', attempt: lease.attempt, isLastAttempt: lease.last_attempt } as JobFacts;
     const attempt = new Attempt(String(pass), facts, {
       reporter: { send, deliver: send } as unknown as LeaseReporter,
-      origin: { lease, handler: this.#worker, stopping: stopping.signal, transport: {} } as LeaseOrigin,
+      origin: { lease, handler: this.#worker, stopping: stopping.signal, transport } as LeaseOrigin,
       heartbeatIntervalMs: HOUR,
       workTimeoutMs: options.workTimeoutMs ?? HOUR,
       stopTimeoutMs: HOUR,
@@ -123,15 +138,21 @@ export class Simulation {
       onError() {},
       onEnd: () => {
         this.leasedMs += clock.now - start;
-        this.longestStallMs = Math.max(this.longestStallMs, stallMs + Math.max(0, clock.now - busyUntil));
+        measureStall();
       },
     });
     clock.after(options.workTimeoutMs ?? HOUR, () => {
       this.leasedMs = isOpen() ? Infinity : this.leasedMs;
     });
-    const effect = (text: string) => void (survives() && this.effects.push(text) && survives());
+    const effect = (text: string, apply?: () => void) => {
+      if (survives()) {
+        this.effects.push(text);
+        apply?.();
+        survives();
+      }
+    };
     const act = (name: string, ms = 0) => attempt.job.step(name, () => read(ms).then(() => effect(name)));
-    void attempt.run((job) => this.handler(job, { pass, read, effect, act }));
+    void attempt.run((job) => this.handler(job, { pass, read, effect, act, isAlive: () => isAlive }));
   }
 }
 

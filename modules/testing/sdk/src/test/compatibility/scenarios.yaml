@@ -22,8 +22,7 @@
 #                          change them; list a difference
 #   except: [differences]  Other `effects` for the runs that match `first` and `last` (the libraries before and after the
 #                          replacement) and `language`. The first match applies. Each difference has the title of its
-#                          `upgrade_step` in CHANGELOG.md:
-#                          - {last: [current], upgrade_step: "Replace native races", effects: [cancel, completed]}
+#                          `upgrade_step` in CHANGELOG.md. Such a run skips the actions that its execution no longer awaits
 
 - name: a step that recovers on the last attempt isn't undone
   handler: order
@@ -45,6 +44,9 @@
   handler: order
   fails: {charge: 3, release: 1}
   effects: [reserve, charge, charge, charge, release, failed]
+  except:
+    - {first: [current], upgrade_step: &catch "Catch only the final failure of a step",
+       effects: [reserve, charge, charge, charge, release, release, failed]}
 
 - name: an undo is final after an error outside steps
   handler: checkedOrder
@@ -70,6 +72,9 @@
   fails: {charge: 3}
   then: [await grace, deploy, wake]
   effects: [reserve, charge, charge, charge, warn, release, failed]
+  except:
+    - {first: ['1.2', '1.3', '1.4', '1.5'], last: [current], upgrade_step: *catch,
+       effects: [reserve, charge, charge, charge, warn, failed]}
 
 - name: an undo on the last attempt runs during a shutdown
   handler: order
@@ -85,6 +90,9 @@
   shutdown_seconds: 0
   then: [deploy]
   effects: [reserve, charge, charge, charge, release, release, failed]
+  except:
+    - {first: ['1.2', '1.3', '1.4', '1.5'], last: [current], upgrade_step: *catch,
+       effects: [reserve, charge, charge, charge, release, failed]}
 
 - name: a step named after the attempt doesn't extend the retry budget
   handler: audited
@@ -139,11 +147,19 @@
   fails: {charge: 1}
   then: [await grace, deploy, wake]
   effects: [charge, remind, suspend, completed]
+  except:
+    - {first: [current], upgrade_step: *catch,
+       effects: [charge, charge, completed]}
+    - {last: [current], upgrade_step: *catch,
+       effects: [charge, remind, failed]}
 
 - name: a failure that is rethrown after a step is retried
   handler: alerting
   fails: {charge: 2}
   effects: [charge, alert, charge, charge, ship, completed]
+  except:
+    - {first: [current], upgrade_step: *catch,
+       effects: [charge, charge, charge, ship, completed]}
 
 - name: a rethrown failure is also retried after a crash
   handler: alerting
@@ -151,11 +167,17 @@
   holds: 3
   then: [kill]
   effects: [charge, alert, charge, charge, ship, completed]
+  except:
+    - {first: [current], upgrade_step: *catch,
+       effects: [charge, charge, ship, ship, completed]}
 
 - name: an undo can end with a final failure
   handler: trip
   fails: {flight: 1}
   effects: [hotel, flight, cancel, failed]
+  except:
+    - {first: [current], upgrade_step: *catch,
+       effects: [hotel, flight, flight, completed]}
 
 - name: a crash during an undo doesn't lead back to the forward path
   handler: trip
@@ -163,6 +185,11 @@
   holds: 3
   then: [kill]
   effects: [hotel, flight, cancel, cancel, failed]
+  except:
+    - {first: [current], upgrade_step: *catch,
+       effects: [hotel, flight, flight, flight, completed]}
+    - {last: [current], upgrade_step: *catch,
+       effects: [hotel, flight, cancel, failed]}
 
 - name: children run once, and keep their order in every pass
   handler: report
@@ -197,21 +224,41 @@
   handler: deadline
   then: [await limit, answer ship, await follow-up, deploy, wake]
   effects: [ship, survey, completed]
+  except:
+    - {first: [current], upgrade_step: &join "Use `job.all` for waits and threads, and `waitForAny` for races",
+       effects: [failed]}
+    - {last: [current], upgrade_step: *join,
+       effects: [ship, failed]}
 
 - name: a late event doesn't change the winner of a race
   handler: deadline
   then: [await limit, wake, await follow-up, deploy, answer ship, await follow-up, wake]
   effects: [cancel, survey, completed]
+  except:
+    - {first: [current], upgrade_step: *join,
+       effects: [failed]}
+    - {last: [current], upgrade_step: *join,
+       effects: [cancel, failed]}
 
 - name: another worker can decide an open race
   handler: deadline
   then: [await limit, deploy, answer ship, await follow-up, wake]
   effects: [ship, survey, completed]
+  except:
+    - {first: [current], upgrade_step: *join,
+       effects: [failed]}
+    - {last: [current], upgrade_step: *join,
+       effects: [failed]}
 
 - name: parallel branches advance independently
   handler: branches
   then: [await night, wake, await answer, deploy, answer ship]
   effects: [invoice, ship, close, completed]
+  except:
+    - {first: [current], upgrade_step: *join,
+       effects: [failed]}
+    - {last: [current], upgrade_step: *join,
+       effects: [invoice, failed]}
 
 - name: a wait for an event can be repeated after its timeout
   handler: reminder
@@ -222,11 +269,6 @@
 - name: an event that misses its wait is refused with a reason
   handler: lateAnswer
   effects: [not_yet, completed]
-
-- name: a slow read doesn't change the winner of a race
-  handler: slowDeadline
-  then: [answer ship, await follow-up, deploy, wake]
-  effects: [ship, survey, completed]
 
 - name: a worker that leases ahead runs each job once
   handler: mailing

@@ -85,6 +85,10 @@ record Scenario(Map<?, ?> fields) {
     return texts(fields.get("effects"));
   }
 
+  boolean differs(Rollout rollout) {
+    return !expectedEffects(rollout).equals(texts(fields.get("effects")));
+  }
+
   private List<Map<?, ?>> differences() {
     return fields.get("except") instanceof List<?> differences
         ? differences.stream().<Map<?, ?>>map(each -> (Map<?, ?>) each).toList()

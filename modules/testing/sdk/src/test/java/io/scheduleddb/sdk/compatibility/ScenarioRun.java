@@ -3,6 +3,7 @@ package io.scheduleddb.sdk.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
+import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.Execution;
 import io.scheduleddb.client.JsonObject;
@@ -98,7 +99,7 @@ final class ScenarioRun {
             host = Objects.requireNonNull(hosts.get(rollout.last()));
             startWorker(host);
           }
-          default -> act(action);
+          default -> actUnlessEnded(action);
         }
       }
       String outcome =
@@ -115,11 +116,25 @@ final class ScenarioRun {
     }
   }
 
+  /// After an upgrade step, the execution can end or fail an attempt instead of waiting.
+  private void actUnlessEnded(String action) {
+    try {
+      act(action);
+    } catch (ApiException e) {
+      if (e.status() != 409 || !scenario.differs(rollout)) {
+        throw e;
+      }
+    }
+  }
+
   /// Performs an action that leaves the worker as it is.
   private void act(String action) {
     String[] words = action.split(" ", 2);
     switch (words[0]) {
-      case "await" -> Await.LONG.until("it waits for " + words[1], () -> waitsFor(words[1]));
+      case "await" ->
+          Await.LONG.until(
+              "it waits for " + words[1],
+              () -> waitsFor(words[1]) || execution().string("outcome").isPresent());
       case "wake" -> client.send(ApiRequest.post("/jobs", id, "retry"));
       case "answer" ->
           client.send(

@@ -121,7 +121,7 @@ class ResumableContractIT {
             scenario.get("name") + ": " + item, runs.stream().map(run -> () -> run.apply(item)));
       }
     } finally {
-      // Children that have lost a race would record their effects in the next scenario.
+      // Open children would record their effects in the next scenario.
       NODE.client()
           .send(
               ApiRequest.post("/jobs/bulk")
