@@ -67,7 +67,7 @@ final class AbandonedHandlers {
    * @param running all handlers that haven't ended, including the abandoned ones
    */
   synchronized Optional<LeaseReport> refusal(JsonObject lease, Collection<JobContext> running) {
-    if (handlers.isEmpty()) {
+    if (handlers.isEmpty() || followsHangingTry(lease)) {
       return Optional.empty();
     }
     String jobId = lease.string("job_id").orElse("");
@@ -87,6 +87,14 @@ final class AbandonedHandlers {
         abandoned.size() < MAX_PER_JOB
             ? postponement(token, delaySeconds)
             : refusalBehind(abandoned.get(0), token, delaySeconds));
+  }
+
+  /** The tries of a step are limited, and the handler must get to the last one's failure. */
+  private boolean followsHangingTry(JsonObject lease) {
+    return handlers.entrySet().stream()
+        .anyMatch(each ->
+            each.getKey().isSuspendedEarly()
+                && each.getValue().executionId().equals(lease.value("execution_id")));
   }
 
   /** Returns the report for a lease that has an earlier handler in its way. */

@@ -48,21 +48,21 @@ public final class ChildGroup extends ApiObject {
   }
 
   /**
-   * Fails the execution unless every child has completed.
+   * Checks a group from {@link JobContext#childrenAllowingIncomplete}.
    *
-   * @throws JobFailedException which names the first causes. It is permanent, because a retry would
-   *     get the same counts
+   * @throws ChildrenFailedException unless every child has completed. It names the first causes
    */
   public void throwIfIncomplete() {
     if (completed() < total()) {
-      throw JobFailedException.permanent(
+      throw new ChildrenFailedException(
           "%d of %d children in the group \"%s\" did not complete%s%s"
               .formatted(
                   total() - completed(),
                   total(),
                   step.name(),
                   isTimedOut() ? " before its timeout" : "",
-                  firstCauses()));
+                  firstCauses()),
+          this);
     }
   }
 

@@ -89,7 +89,7 @@ public final class Executions {
   /**
    * Sends an event to one execution, as {@link JobHandle#sendEvent} does.
    *
-   * @return false if the name already had a value
+   * @return false if the name already had a value, or the {@link RequestOption#eventId} is known
    */
   public boolean sendEvent(
       String jobId,

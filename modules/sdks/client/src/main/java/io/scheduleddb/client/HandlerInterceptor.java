@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.transaction.ThreadContext;
+import io.scheduleddb.client.transaction.ThreadContexts;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,7 +34,8 @@ public interface HandlerInterceptor {
 
   /**
    * Returns an interceptor that puts {@code jobId}, {@code jobHandler}, {@code jobExecution} and
-   * {@code jobAttempt} in a logging context. For SLF4J, call {@code mdc(MDC::put, MDC::remove)}.
+   * {@code jobAttempt} in the logging context of the handler and its branches. For SLF4J, call
+   * {@code mdc(MDC::put, MDC::remove)}.
    */
   static HandlerInterceptor mdc(BiConsumer<String, String> put, Consumer<String> remove) {
     return (job, next) -> {
@@ -46,11 +49,18 @@ public interface HandlerInterceptor {
               job.executionId(),
               "jobAttempt",
               Integer.toString(job.attempt()));
-      fields.forEach(put);
+      ThreadContext.Captured context =
+          () -> {
+            fields.forEach(put);
+            return () -> fields.keySet().forEach(remove);
+          };
+      Runnable unbind = context.bind();
+      Runnable unregister = ThreadContexts.add(() -> context);
       try {
         next.handle(job);
       } finally {
-        fields.keySet().forEach(remove);
+        unregister.run();
+        unbind.run();
       }
     };
   }

@@ -158,7 +158,7 @@ final class HandlerPool {
     } catch (RejectedExecutionException closed) {
       running.remove(state);
       held.remove(state);
-      executions.remove(job.executionId());
+      executions.remove(job.executionId(), state);
       return Optional.of(LeaseReport.release(state.token()));
     }
   }
@@ -171,7 +171,7 @@ final class HandlerPool {
   private synchronized void releaseUnstarted(JsonObject lease, JobContext job, LeaseState state) {
     held.remove(state);
     running.remove(state);
-    executions.remove(job.executionId());
+    executions.remove(job.executionId(), state);
     releaseHeld(List.of(lease));
     updateCapacity(state, abandoned.remove(state, job.jobId()));
   }
@@ -212,8 +212,8 @@ final class HandlerPool {
   @SuppressWarnings("FutureReturnValueIgnored") // If the pool closes first, the lease expires.
   private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
     running.remove(state);
-    executions.remove(job.executionId());
-    if (report.isRateLimit() && !state.isCompletedEarly()) {
+    executions.remove(job.executionId(), state);
+    if (report.isRateLimit() && !state.isReportedEarly()) {
       rateLimited.add(state);
       rateLimits.incrementAndGet();
     }
@@ -229,7 +229,7 @@ final class HandlerPool {
                 });
     if (report.isFailure() && state.isExpiring() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
-    } else if (!state.isCompletedEarly()) {
+    } else if (!state.isReportedEarly()) {
       send.run();
     }
   }
@@ -237,9 +237,13 @@ final class HandlerPool {
   private void enforceTimeouts() {
     running.forEach((state, job) -> {
       boolean isOverdue = state.abandonIfOverdue();
-      LeaseReport completion = state.takeEarlyCompletion();
-      if (completion != null) {
-        reports.add(completion, job, () -> held.remove(state));
+      LeaseReport early = state.takeEarlyReport();
+      if (early != null) {
+        if (early.isSuspension()) {
+          // The next try may run beside the one that hangs.
+          executions.remove(job.executionId(), state);
+        }
+        reports.add(early, job, () -> held.remove(state));
       }
       LeaseReport hang = state.takeHangReport();
       if (hang != null) {
@@ -360,7 +364,6 @@ final class HandlerPool {
    */
   synchronized void drain(Duration timeout) throws InterruptedException {
     threads.shutdown();
-    running.keySet().forEach(LeaseState::workerIsStopping);
     long start = System.nanoTime();
     long limit = TimeUnit.NANOSECONDS.convert(timeout);
     try {

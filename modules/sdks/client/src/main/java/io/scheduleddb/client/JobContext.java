@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempt that a {@link WorkHandler} is running. All methods are thread-safe, and only those of
- * {@link Resumable} wait for the network.
+ * The attempt that a {@link WorkHandler} is running. The methods of {@link Resumable} wait for the
+ * network, and belong to the handler's thread and its branches. All others are thread-safe.
  */
 public interface JobContext extends Resumable {
   /** Returns the job's ID. */
@@ -39,9 +39,8 @@ public interface JobContext extends Resumable {
   /**
    * Returns whether the retry policy allows no further attempt, also after a redelivery. Retries
    * can end without this notice because of {@code retry.max_age} or a recurring job's next
-   * execution. It turns false once the step that failed has succeeded or a wait has ended. If it is
-   * true when the handler catches a step's exception, rethrowing that is final. It is false for
-   * callbacks.
+   * execution. It turns false once the step that failed has succeeded or a wait has ended. It is
+   * also true while the handler handles a {@link StepFailedException}, and false for callbacks.
    */
   default boolean isLastAttempt() {
     return false;
@@ -175,8 +174,8 @@ public interface JobContext extends Resumable {
   default void completeIfStopped(boolean enabled) {}
 
   /**
-   * Names the thread to which the handler has passed its work, so that a timeout records that
-   * thread's stack.
+   * Names the thread to which the handler has passed its work, so that this thread can call steps
+   * and waits, and a timeout records its stack.
    *
    * @param thread null for the handler's own thread
    */

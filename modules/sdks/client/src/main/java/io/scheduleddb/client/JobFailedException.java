@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a handler to fail an attempt with an exact message, and to control its retry. It also
  * applies as the cause of a {@link CompletionException} or an {@link ExecutionException}.
  */
-public sealed class JobFailedException extends RuntimeException permits StepFailedException {
+public sealed class JobFailedException extends RuntimeException
+    permits ChildrenFailedException, StepFailedException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isPermanent;

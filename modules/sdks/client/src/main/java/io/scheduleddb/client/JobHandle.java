@@ -56,6 +56,17 @@ public interface JobHandle<R extends @Nullable Object> {
   }
 
   /**
+   * Sends one of several events of a name. They queue up, and each wait consumes one.
+   *
+   * @param id 1 to 128 characters that identify the event, which makes the call safe to repeat
+   * @return false if the job already had an event with this name and ID
+   * @throws ApiException with status 409 if the job isn't due or has ended
+   */
+  default boolean sendEvent(String name, @Nullable Object value, String id) {
+    throw new UnsupportedOperationException(getClass().getName() + " doesn't implement events");
+  }
+
+  /**
    * Cancels the job, and stops its handler if it is running. Has no effect on a finished or deleted
    * job. It returns nothing, because an outbox applies it later.
    *

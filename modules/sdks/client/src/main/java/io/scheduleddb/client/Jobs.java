@@ -199,7 +199,7 @@ public final class Jobs {
    * Sends an event to a one-time job, as {@link JobHandle#sendEvent} does. For a recurring job, use
    * {@link Executions#sendEvent}.
    *
-   * @return false if the name already had a value
+   * @return false if the name already had a value, or the {@link RequestOption#eventId} is known
    */
   public boolean sendEvent(
       String id, String name, @Nullable Object value, RequestOption... options) {

@@ -23,8 +23,8 @@ record LeaseHost(String handler, LeaseState state, StepRequests requests, Handle
   }
 
   @Override
-  public void wake(Map<String, Object> report) {
-    requests.sendInBackground(LeaseReport.of(state.token(), report));
+  public void suspendEarly(Map<String, Object> report) {
+    state.suspendEarly(LeaseReport.of(state.token(), report));
   }
 
   @Override
@@ -43,13 +43,23 @@ record LeaseHost(String handler, LeaseState state, StepRequests requests, Handle
   }
 
   @Override
-  public boolean isWorkerStopping() {
-    return state.isWorkerStopping();
+  public Runnable addBranchThread() {
+    return state.addBranchThread();
   }
 
   @Override
-  public boolean isAboutToTimeOut() {
-    return state.isAboutToTimeOut();
+  public void timeOut() {
+    state.timeOut();
+  }
+
+  @Override
+  public Duration workTimeout() {
+    return state.workTimeout();
+  }
+
+  @Override
+  public Duration elapsed() {
+    return state.elapsed();
   }
 
   @Override
@@ -89,7 +99,15 @@ record LeaseHost(String handler, LeaseState state, StepRequests requests, Handle
 
   @Override
   public boolean isFinal(Throwable error) {
-    return JobFailedException.unwrap(error) instanceof JobFailedException e && e.isPermanent();
+    return (JobFailedException.unwrap(error) instanceof JobFailedException e && e.isPermanent())
+        || ErrorText.chain(error).stream().anyMatch(LeaseHost::isOutcomeOfCall);
+  }
+
+  /** Returns whether a retry would get an exception again, so that wrapping it changes nothing. */
+  private static boolean isOutcomeOfCall(Throwable error) {
+    return error instanceof StepFailedException
+        || error instanceof ChildrenFailedException
+        || (error instanceof JobOutcomeException call && call.child().isPresent());
   }
 
   @Override

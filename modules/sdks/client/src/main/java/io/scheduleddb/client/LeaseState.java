@@ -2,6 +2,8 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.text.ErrorText;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +38,24 @@ final class LeaseState {
   /** Null if the server doesn't accept logs and stack traces. */
   private final @Nullable AttemptDetails details;
 
+  private final Set<Thread> branchThreads = new HashSet<>();
+
   private long workTimeoutNanos;
   private boolean isTimeoutShortened;
   private boolean isRetryForbidden;
   private boolean isBudgetReset;
   private boolean isFailureFinal;
   private @Nullable String failedStep;
-  private boolean isWorkerStopping;
+  private boolean isTimedOutEarly;
   private long stoppedAt;
   private boolean isHangReported;
   private boolean isAbandoned;
   private boolean completesIfStopped;
-  private boolean isCompletedEarly;
+
+  /** Whether the lease's last report was sent while the handler was running. */
+  private boolean isReportedEarly;
+
+  private @Nullable LeaseReport earlySuspension;
   private String token;
   private long lastHeartbeat = System.nanoTime();
   private @Nullable Thread thread;
@@ -110,7 +118,7 @@ final class LeaseState {
     }
     if ((failure == null && !isInterrupted)
         || (completesIfStopped && stopReason != null)
-        || isCompletedEarly) {
+        || isReportedEarly) {
       return completion();
     }
     Throwable cause =
@@ -145,7 +153,7 @@ final class LeaseState {
     if (!isAbandoned
         || !isLost
         || isHangReported
-        || isCompletedEarly
+        || isReportedEarly
         || thread == null
         || details == null) {
       return null;
@@ -159,17 +167,32 @@ final class LeaseState {
     completesIfStopped = enabled;
   }
 
-  /** Returns a report once, if the work is committed and its handler may outlast the lease. */
-  synchronized @Nullable LeaseReport takeEarlyCompletion() {
-    if (!completesIfStopped || isCompletedEarly || thread == null) {
-      return null;
-    }
-    isCompletedEarly = isAbandoned || isLost || isAboutToTimeOut();
-    return isCompletedEarly ? completion() : null;
+  /** Ends the lease without the handler, whose try ignores its stop signal. */
+  synchronized void suspendEarly(LeaseReport report) {
+    earlySuspension = report.with("log", details == null ? null : details.briefLog());
   }
 
-  synchronized boolean isCompletedEarly() {
-    return isCompletedEarly;
+  synchronized boolean isSuspendedEarly() {
+    return earlySuspension != null;
+  }
+
+  /**
+   * Returns a report once, if the handler may outlast the lease, and its work is committed or its
+   * try is given up.
+   */
+  synchronized @Nullable LeaseReport takeEarlyReport() {
+    if (isReportedEarly || thread == null) {
+      return null;
+    } else if (earlySuspension != null) {
+      isReportedEarly = true;
+      return earlySuspension;
+    }
+    isReportedEarly = completesIfStopped && (isAbandoned || isLost || isAboutToTimeOut());
+    return isReportedEarly ? completion() : null;
+  }
+
+  synchronized boolean isReportedEarly() {
+    return isReportedEarly;
   }
 
   synchronized void shortenWorkTimeout(Duration timeout) {
@@ -199,16 +222,16 @@ final class LeaseState {
     return (isLeasedAsLast || isRetryForbidden) && !(isBudgetReset && attemptInBudget > 1);
   }
 
-  synchronized void workerIsStopping() {
-    isWorkerStopping = true;
+  synchronized Duration workTimeout() {
+    return Duration.ofNanos(workTimeoutNanos);
   }
 
-  synchronized boolean isWorkerStopping() {
-    return isWorkerStopping;
+  Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - startedAt);
   }
 
   /** Returns whether there is just enough time left for a report. */
-  synchronized boolean isAboutToTimeOut() {
+  private boolean isAboutToTimeOut() {
     return System.nanoTime() - startedAt
         >= workTimeoutNanos - Math.min(REPORT_MARGIN_NANOS, workTimeoutNanos / 4);
   }
@@ -249,8 +272,29 @@ final class LeaseState {
           details.stoppedAt(stack("The handler's stack when its lease ended"));
         }
         thread.interrupt();
+        branchThreads.forEach(Thread::interrupt);
       }
     }
+  }
+
+  /** Stops the handler shortly before its work timeout. */
+  synchronized void timeOut() {
+    isTimedOutEarly |= stopReason == null;
+    stop(StopReason.LEASE_LOST);
+  }
+
+  /** Lets a stop interrupt the current thread too, and returns the action that undoes that. */
+  synchronized Runnable addBranchThread() {
+    Thread branch = Thread.currentThread();
+    branchThreads.add(branch);
+    if (stopReason != null) {
+      branch.interrupt();
+    }
+    return () -> {
+      synchronized (this) {
+        branchThreads.remove(branch);
+      }
+    };
   }
 
   /** Stops the handler if the response to a report asks for that. */
@@ -279,7 +323,7 @@ final class LeaseState {
 
   synchronized boolean isTimedOut() {
     return stopReason() == StopReason.LEASE_LOST
-        && stoppedAt - startedAt >= workTimeoutNanos - TRANSIT_NANOS;
+        && (isTimedOutEarly || stoppedAt - startedAt >= workTimeoutNanos - TRANSIT_NANOS);
   }
 
   /** Returns how long ago the stop timeout ended, or a negative number if it hasn't. */

@@ -1,19 +1,23 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.http.OpenTelemetrySpans;
 import io.scheduleddb.client.json.JsonWriter;
 import io.scheduleddb.client.replay.HandlerPass;
 import io.scheduleddb.client.replay.HandlerThreads;
+import io.scheduleddb.client.replay.Retries;
 import io.scheduleddb.client.replay.StepId;
-import io.scheduleddb.client.replay.Tries;
 import io.scheduleddb.client.text.ErrorText;
+import io.scheduleddb.client.transaction.ThreadContext;
+import io.scheduleddb.client.transaction.ThreadContexts;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one lease. It is created when the handler first uses a step or a wait. */
@@ -41,8 +45,8 @@ final class LeaseSteps {
     this.requests = new StepRequests(origin, state);
     LeaseHost host =
         new LeaseHost(lease.string("handler").orElse(""), state, requests, origin.warnings());
-    this.pass = new HandlerPass(lease.asMap(), host, threads);
-    this.waits = new LeaseWaits(origin, host, pass, threads);
+    this.pass = new HandlerPass(lease.asMap(), host, threads, origin.proofs());
+    this.waits = new LeaseWaits(origin, requests, pass);
     this.state = state;
     this.codec = origin.namespaced().codec();
     lease.objects("steps").stream()
@@ -68,24 +72,40 @@ final class LeaseSteps {
 
   @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
       throws Exception {
-    return pass.<@Nullable Object>step(
-        name,
-        id -> run(id, type, work, scope, json -> {}),
-        entry -> Payloads.decode(entry.get("result"), type, codec));
+    Map<?, ?> entry = pass.step(name, id -> run(id, type, work, scope));
+    return Payloads.decode(entry.get("result"), type, codec);
   }
 
-  @Nullable Object tryStep(Tries.Request request, Type type, Callable<?> work, StepScope scope)
+  @Nullable Object tryStep(
+      String name, Retries retries, Type type, Callable<?> work, StepScope scope) throws Exception {
+    Map<?, ?> entry = pass.tryStep(name, retries, id -> run(id, type, work, scope));
+    return Payloads.decode(entry.get("result"), type, codec);
+  }
+
+  /** Gives each branch the trace and the contexts of the caller's thread. */
+  <T extends @Nullable Object> List<T> all(int concurrency, List<? extends Callable<T>> branches)
       throws Exception {
-    Tries tries = pass.tries();
-    return tries.<@Nullable Object>run(
-        request,
-        id -> run(id, type, work, scope, json -> tries.checkValue(id, json)),
-        entry -> Payloads.decode(entry.get("result"), type, codec));
+    ThreadContext.Captured contexts = ThreadContexts.capture();
+    String span = OpenTelemetrySpans.current();
+    List<Callable<T>> bound = new ArrayList<>();
+    for (Callable<T> branch : branches) {
+      bound.add(() -> OpenTelemetrySpans.callIn(span, () -> callIn(contexts, branch)));
+    }
+    return pass.all(concurrency, bound);
   }
 
-  /** Runs the work, and returns its value as JSON. The check can still roll the scope back. */
-  private @Nullable Object run(
-      StepId id, Type type, Callable<?> work, StepScope scope, Consumer<@Nullable Object> check)
+  private static <T extends @Nullable Object> T callIn(
+      ThreadContext.Captured contexts, Callable<T> branch) throws Exception {
+    Runnable unbind = contexts.bind();
+    try {
+      return branch.call();
+    } finally {
+      unbind.run();
+    }
+  }
+
+  /** Runs the work, and returns its value as JSON. An invalid value rolls the scope back. */
+  private @Nullable Object run(StepId id, Type type, Callable<?> work, StepScope scope)
       throws Exception {
     requests.requireRunning();
     AtomicReference<Optional<Object>> json = new AtomicReference<>();
@@ -98,7 +118,7 @@ final class LeaseSteps {
           requests.requireRunning();
         }
         Object encoded = encode(id, type, value);
-        check.accept(encoded);
+        pass.checkValue(id, encoded);
         json.set(Optional.ofNullable(encoded));
       });
     } catch (Exception | Error e) {
@@ -139,14 +159,14 @@ final class LeaseSteps {
     return pass.fail(JobFailedException.permanent(message));
   }
 
-  /** Stores what must outlast the lease, and returns the report of its suspension, if any. */
-  @Nullable LeaseReport finish() throws InterruptedException {
-    boolean isSuspended = pass.outcome().storeFailures();
-    if (isSuspended && state.checkpoint() != null) {
+  /** Stores the checkpoint of a suspended pass, and returns its report, or else null. */
+  @Nullable LeaseReport suspension() throws InterruptedException {
+    Map<String, Object> report = pass.outcome().suspension();
+    if (report != null && state.checkpoint() != null && !state.isReportedEarly()) {
       requests.store(
           "the checkpoint",
           LeaseReport.heartbeat(state.token()).with("checkpoint", state.checkpoint()));
     }
-    return isSuspended ? LeaseReport.of(state.token(), pass.outcome().suspension()) : null;
+    return report == null ? null : LeaseReport.of(state.token(), report);
   }
 }

@@ -1,7 +1,6 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.replay.HandlerPass;
-import io.scheduleddb.client.replay.HandlerThreads;
 import io.scheduleddb.client.replay.PendingWait;
 import io.scheduleddb.client.replay.StepId;
 import java.lang.reflect.Type;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Spliterator;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the sleeps, snoozes, groups and events of one lease. */
@@ -30,15 +28,13 @@ final class LeaseWaits {
   private static final long SNOOZE_MS_PER_CHILD = 10;
 
   private final StepOrigin origin;
-  private final LeaseHost host;
+  private final StepRequests requests;
   private final HandlerPass pass;
-  private final HandlerThreads threads;
 
-  LeaseWaits(StepOrigin origin, LeaseHost host, HandlerPass pass, HandlerThreads threads) {
+  LeaseWaits(StepOrigin origin, StepRequests requests, HandlerPass pass) {
     this.origin = origin;
-    this.host = host;
+    this.requests = requests;
     this.pass = pass;
-    this.threads = threads;
   }
 
   void sleep(String name, Duration duration) {
@@ -50,24 +46,16 @@ final class LeaseWaits {
   }
 
   private void sleep(String name, String field, Object end) {
-    await("sleep", name, "sleep", id -> stored("name", id, field, end), step -> step);
+    pass.await("sleep", name, "sleep", id -> stored("name", id, field, end));
   }
 
   void snooze(Duration delay) {
-    PendingWait snooze = new PendingWait.Snooze(rounded(delay, SHORTEST_WAIT));
-    await("snooze", "", "snooze", id -> snooze, step -> step);
+    pass.snooze(rounded(delay, SHORTEST_WAIT));
   }
 
   <T> EventResult<T> event(String name, Type type, Duration timeout) {
-    Duration limit = rounded(timeout, SHORTEST_WAIT);
-    return interruptible(() ->
-        pass.choices()
-            .awaitEvent(
-                name,
-                limit,
-                entry ->
-                    EventResult.<T>of(
-                        new Step(JsonObject.of(entry)), type, origin.namespaced().codec())));
+    Step event = step(pass.awaitEvent(name, rounded(timeout, SHORTEST_WAIT)));
+    return EventResult.of(event, type, origin.namespaced().codec());
   }
 
   AnyEvent anyEvent(String name, List<String> events, Duration timeout) {
@@ -79,70 +67,33 @@ final class LeaseWaits {
   }
 
   private AnyEvent anyEvent(String name, List<String> events, Map<String, Object> end) {
-    Step winner =
-        interruptible(() -> pass.choices().awaitAny(name, List.copyOf(events), end))
-            .map(entry -> new Step(JsonObject.of(entry)))
-            .orElse(null);
+    Step winner = pass.awaitAny(name, List.copyOf(events), end).map(LeaseWaits::step).orElse(null);
     return new AnyEvent(name, events, winner, origin.namespaced().codec());
   }
 
   ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
     Duration limit = timeout == null ? null : rounded(timeout, SHORTEST_WAIT);
-    return await("children", name, "children", id -> create(id, jobs, limit), this::group);
+    return group(step(pass.await("children", name, "children", id -> create(id, jobs, limit))));
   }
 
   <P extends @Nullable Object, R extends @Nullable Object> R call(
       String name, Task<P, R> task, P payload) {
     Map<String, NewJob> jobs = Map.of(name, task.job(payload));
-    return await(
-        "call",
-        name,
-        "children",
-        id -> create(id, jobs, null),
-        step -> {
-          ChildGroup.Child child = group(step).results().findFirst().orElseThrow();
-          if (child.outcome().orElse(null) == Outcome.COMPLETED) {
-            return child.resultOf(task);
-          }
-          JobOutcomeException failure =
-              new JobOutcomeException(new StepId(step.name(), step.use()), child);
-          pass.outcome().markPermanent(failure);
-          throw failure;
-        });
+    Step step = step(pass.await("call", name, "children", id -> create(id, jobs, null)));
+    ChildGroup.Child child = group(step).results().findFirst().orElseThrow();
+    if (child.outcome().orElse(null) != Outcome.COMPLETED) {
+      throw new JobOutcomeException(new StepId(step.name(), step.use()), child);
+    }
+    return child.resultOf(task);
   }
 
   private ChildGroup group(Step step) {
     StepId id = new StepId(step.name(), step.use());
-    return new ChildGroup(
-        step,
-        () ->
-            Page.stream(
-                cursor -> HandlerThreads.unwatched(() -> host.requests().children(id, cursor))));
+    return new ChildGroup(step, () -> Page.stream(cursor -> requests.children(id, cursor)));
   }
 
-  private <R extends @Nullable Object> R await(
-      String method,
-      String name,
-      String kind,
-      HandlerPass.Work<PendingWait, InterruptedException> begin,
-      Function<Step, R> read) {
-    return interruptible(() ->
-        pass.await(method, name, kind, begin, entry -> read.apply(new Step(JsonObject.of(entry)))));
-  }
-
-  private interface Blocking<R extends @Nullable Object> {
-    R get() throws InterruptedException;
-  }
-
-  private <R extends @Nullable Object> R interruptible(Blocking<R> wait) {
-    try {
-      return wait.get();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      RuntimeException error = NoAnswerException.interrupted(e);
-      // Without a stop, the interrupt has cancelled a branch that lost a race.
-      throw threads.isBranch() && !host.isStopped() ? error : pass.fail(error);
-    }
+  private static Step step(Map<?, ?> entry) {
+    return new Step(JsonObject.of(entry));
   }
 
   private PendingWait stored(String nameField, StepId id, String field, @Nullable Object value) {
@@ -156,7 +107,7 @@ final class LeaseWaits {
   private PendingWait create(StepId id, Map<String, NewJob> jobs, @Nullable Duration timeout)
       throws InterruptedException {
     try {
-      if (!pass.isSealed(id) && !host.requests().addChildren(id, definitions(id, jobs))) {
+      if (!pass.isSealed(id) && !requests.addChildren(id, definitions(id, jobs))) {
         // The children that exist may need this worker's slot.
         return new PendingWait.Snooze(
             Duration.ofMillis(Math.max(MIN_SNOOZE_MS, jobs.size() * SNOOZE_MS_PER_CHILD)));
@@ -183,10 +134,10 @@ final class LeaseWaits {
       Map<String, @Nullable Object> fields =
           new LinkedHashMap<>(job.fields(origin.namespaced().codec()));
       fields.put("key", key);
-      Task.removeDerivedKey(fields);
       if (fields.containsKey("handler")) {
         origin.limits().of(String.valueOf(fields.get("handler"))).addDefaults(fields);
         fields.putIfAbsent("queue", origin.queue());
+        Task.completeDerivedKey(fields);
       }
       definitions.add(fields);
     });

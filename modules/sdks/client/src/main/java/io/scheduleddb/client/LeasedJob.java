@@ -2,9 +2,9 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.replay.HandlerPass;
 import io.scheduleddb.client.replay.HandlerThreads;
-import io.scheduleddb.client.replay.StepId;
-import io.scheduleddb.client.replay.Tries;
+import io.scheduleddb.client.replay.Retries;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The context of a handler: the fields of its lease, and the lease's changing state. */
@@ -208,18 +209,29 @@ final class LeasedJob implements JobContext {
   public @Nullable Object tryStep(
       String name, Type type, int attempts, Duration backoff, Callable<?> work, StepScope scope)
       throws Exception {
-    var request =
-        new Tries.Request(name, attempts, backoff, () -> idempotencyKey(name), this::sleep);
-    return steps().tryStep(request, type, work, scope);
+    return steps().tryStep(name, new Retries(attempts, backoff), type, work, scope);
+  }
+
+  @Override
+  public <T extends @Nullable Object> List<T> all(
+      int concurrency, List<? extends Callable<T>> branches) throws Exception {
+    return steps().all(concurrency, branches);
+  }
+
+  @Override
+  public boolean changed(String name) {
+    return steps().pass().changed(name);
+  }
+
+  @Override
+  public void retire(Pattern names) {
+    steps().pass().retire(names.asPredicate());
   }
 
   @Override
   public String idempotencyKey(String step) {
     LeaseSteps used = steps;
-    String use = used == null ? step : used.pass().keyText(step);
-    String identity = executionId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
-    String shared = used == null ? null : used.pass().tries().sharedKey(step);
-    return shared == null ? StepId.digest(identity, 16) : shared;
+    return used == null ? HandlerPass.firstKey(lease.asMap(), step) : used.pass().key(step);
   }
 
   @Override
@@ -238,7 +250,8 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
-  public ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+  public ChildGroup childrenAllowingIncomplete(
+      String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
     return steps().waits().children(name, jobs, timeout);
   }
 
@@ -305,22 +318,16 @@ final class LeasedJob implements JobContext {
         origin.limits().apply(lease, this, state);
       }
       call(interceptors, handler, this);
-    } catch (Exception | Error e) {
-      LeaseSteps used = steps;
-      Map<String, Object> again = used == null ? null : used.pass().outcome().anotherPass();
-      if (again == null) {
-        throw e;
-      }
-      return LeaseReport.of(state.token(), again);
     } finally {
       end();
     }
     LeaseSteps used = steps;
-    LeaseReport suspension = used == null ? null : used.finish();
+    rethrow(used == null ? null : used.pass().outcome().finish());
+    LeaseReport suspension = used == null ? null : used.suspension();
     Object failedStep = lease.value("failed_step");
     if (suspension == null
         && failedStep != null
-        && (used == null || !used.pass().outcome().hasReachedFailedStep())) {
+        && (used == null || !used.pass().hasReachedFailedStep())) {
       BackgroundLog.log(
           System.Logger.Level.WARNING,
           "The handler completed %s without reaching the step \"%s\", whose failure caused the retry. If a loop repeats that name over a list that has changed, items were skipped; put each item's ID in the name"
@@ -348,8 +355,10 @@ final class LeasedJob implements JobContext {
       unbind.run();
     }
     LeaseSteps used = steps;
-    Throwable failure =
-        used == null ? thrown : used.pass().outcome().settle(thrown, interceptors.isEmpty());
+    rethrow(used == null ? thrown : used.pass().outcome().settle(thrown));
+  }
+
+  private static void rethrow(@Nullable Throwable failure) throws Exception {
     if (failure instanceof Error error) {
       throw error;
     } else if (failure instanceof Exception exception) {

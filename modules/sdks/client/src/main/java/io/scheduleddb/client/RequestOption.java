@@ -65,6 +65,14 @@ public interface RequestOption {
     return request -> request.parameter("consistency", "local");
   }
 
+  /**
+   * Gives an event an ID of 1 to 128 characters. Such events queue up under their name, and sending
+   * one again has no effect.
+   */
+  static RequestOption eventId(String id) {
+    return request -> request.field("id", id);
+  }
+
   /** Makes a redelivery continue from the last checkpoint instead of starting over. */
   static RequestOption resumeFromCheckpoint() {
     return request -> request.field("resume", true);

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,16 +23,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Steps are matched by a name of 1 to 128 characters. Its uses are numbered, so a loop can
- * repeat it. Using a name concurrently, or exceeding a limit, fails the execution permanently. A
- * wait ends the handler with a {@link JobSuspension}, and holds no worker. It can't be inside a
- * step.
+ * repeat it. Using a name in concurrent branches, or exceeding a limit, fails the execution
+ * permanently. A wait ends the handler with a {@link JobSuspension}, and holds no worker. It can't
+ * be inside a step.
  *
- * <p>Several threads can call steps and waits, as in {@code invokeAll}. A wait then blocks until it
- * is over or no thread can continue. To race events, use {@link #waitForAny}.
+ * <p>Only the handler's thread and the branches of {@link #all} can call steps and waits. A call on
+ * another thread fails the attempt. To race events, use {@link #waitForAny}.
  *
- * <p>To act on a step's failure, use {@link #tryStep} and catch {@link StepFailedException}. A
- * plain step throws its first exception. If the handler catches that and then waits or starts
- * another step, later passes get an exception of the same class, and the step doesn't run.
+ * <p>The handler never sees an exception that the job's policy retries: the step unwinds it like a
+ * wait. Only a final failure is thrown, as a {@link StepFailedException}.
+ *
+ * <p>A pass must reach all steps that precede a stored wait before it starts anything new, or the
+ * attempt fails. To add or remove such a step, use {@link #changed} or {@link #retire(String)}.
  */
 public interface Resumable {
   /**
@@ -38,7 +42,8 @@ public interface Resumable {
    * between repeats the work.
    *
    * @return the stored value, converted by the client's {@link PayloadCodec} even the first time
-   * @throws Exception if the work throws or the handler is stopped
+   * @throws StepFailedException if the work's failure is final
+   * @throws Exception if the step is inside another one, and its work throws
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
   default <T> T step(String name, Class<T> type, Callable<? extends T> work) throws Exception {
@@ -48,7 +53,7 @@ public interface Resumable {
   /**
    * Runs a step whose value has a generic type, such as {@code List<Order>}.
    *
-   * @throws Exception if the work throws or the handler is stopped
+   * @throws Exception if the work's failure is final
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
   default <T> T step(String name, Type type, Callable<? extends T> work) throws Exception {
@@ -58,7 +63,7 @@ public interface Resumable {
   /**
    * Runs a step that has no value.
    *
-   * @throws Exception if the work throws or the handler is stopped
+   * @throws Exception if the work's failure is final
    */
   default void step(String name, StepAction work) throws Exception {
     step(name, Object.class, withoutValue(work), StepAction::run);
@@ -67,7 +72,7 @@ public interface Resumable {
   /**
    * Runs a step in a scope, such as a transaction that rolls back if the value can't be stored.
    *
-   * @throws Exception if the work or the scope throws, or the handler is stopped
+   * @throws Exception if the failure of the work or the scope is final
    */
   default @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
       throws Exception {
@@ -77,7 +82,7 @@ public interface Resumable {
   /**
    * Runs a step with three attempts; see {@link #tryStep(String, Class, int, Callable)}.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   default <T> T tryStep(String name, Class<T> type, Callable<? extends T> work) throws Exception {
     return tryStep(name, type, 3, work);
@@ -100,12 +105,13 @@ public interface Resumable {
    * }</pre>
    *
    * <p>{@link JobFailedException#permanent} ends the tries, and {@link
-   * JobFailedException#retryAfter} replaces one backoff. A stop, a rate limit and an {@link Error}
-   * pass through, and count as no try.
+   * JobFailedException#retryAfter} replaces one backoff. A try also fails if it is still running
+   * shortly before the work timeout. A stop, a rate limit and an {@link Error} end the attempt, and
+   * count as no try.
    *
    * @param attempts from 1 to 100
-   * @throws StepFailedException if the last try has failed, in this pass or an earlier one
-   * @throws Exception if the handler is stopped
+   * @throws Exception a {@link StepFailedException} if the last try has failed, in this pass or an
+   *     earlier one
    */
   default <T> T tryStep(String name, Class<T> type, int attempts, Callable<? extends T> work)
       throws Exception {
@@ -116,7 +122,7 @@ public interface Resumable {
    * Tries a step that has another first backoff, or whose value has a generic type.
    *
    * @param backoff at most 30 days. One above an hour doesn't double
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
   default <T> T tryStep(
@@ -128,7 +134,7 @@ public interface Resumable {
   /**
    * Tries a step that has no value three times.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   default void tryStep(String name, StepAction work) throws Exception {
     tryStep(name, 3, work);
@@ -137,7 +143,7 @@ public interface Resumable {
   /**
    * Tries a step that has no value.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   default void tryStep(String name, int attempts, StepAction work) throws Exception {
     tryStep(name, attempts, Duration.ofSeconds(1), work);
@@ -146,7 +152,7 @@ public interface Resumable {
   /**
    * Tries a step that has no value, with another first backoff.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   default void tryStep(String name, int attempts, Duration backoff, StepAction work)
       throws Exception {
@@ -157,12 +163,71 @@ public interface Resumable {
    * Runs each try of a step in a scope, such as a transaction. A try also fails if the scope
    * throws.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   default @Nullable Object tryStep(
       String name, Type type, int attempts, Duration backoff, Callable<?> work, StepScope scope)
       throws Exception {
     throw unsupported("tryStep");
+  }
+
+  /**
+   * Runs branches concurrently, each on a virtual thread, and returns their values in order. They
+   * can call steps and waits, under names that no other branch uses.
+   *
+   * <pre>{@code
+   * WorkHandler quote = job -> {
+   *   List<Integer> prices = job.all(List.of(
+   *       () -> job.step("flight", Integer.class, () -> 400),
+   *       () -> job.waitForEvent("hotel", Integer.class, Duration.ofDays(1)).value()));
+   * };
+   * }</pre>
+   *
+   * @param branches at most 1,000
+   * @throws Exception that of the first failed branch in the list, after all have ended
+   */
+  default <T extends @Nullable Object> List<T> all(List<? extends Callable<T>> branches)
+      throws Exception {
+    return all(Integer.MAX_VALUE, branches);
+  }
+
+  /**
+   * Runs a limited number of branches at a time; see {@link #all(List)}.
+   *
+   * @param concurrency at least 1. A branch that waits keeps its place
+   * @throws Exception that of the first failed branch in the list, after all have ended
+   */
+  default <T extends @Nullable Object> List<T> all(
+      int concurrency, List<? extends Callable<T>> branches) throws Exception {
+    throw unsupported("all");
+  }
+
+  /**
+   * Runs branches that have no values; see {@link #all(List)}.
+   *
+   * @throws Exception that of the first failed branch, after all have ended
+   */
+  default void all(StepAction... branches) throws Exception {
+    all(Stream.of(branches).map(Resumable::withoutValue).toList());
+  }
+
+  /**
+   * Returns whether this execution began after the change with this name was deployed. Use the
+   * answer to guard a step that you add before existing ones. This call must precede all steps and
+   * waits.
+   */
+  default boolean changed(String name) {
+    throw unsupported("changed");
+  }
+
+  /** Declares that the handler no longer calls a step, which open executions may have stored. */
+  default void retire(String name) {
+    retire(Pattern.compile("\\A" + Pattern.quote(name) + "\\z"));
+  }
+
+  /** Retires all steps in whose name the pattern is found. */
+  default void retire(Pattern names) {
+    throw unsupported("retire");
   }
 
   /**
@@ -198,6 +263,7 @@ public interface Resumable {
    *
    * @param jobs the children by key, in the order of their results. A map without an order is
    *     sorted by key. One with a handler and no queue gets this worker's queue
+   * @throws ChildrenFailedException unless every child has completed
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs) {
     return children(name, jobs, null);
@@ -208,8 +274,25 @@ public interface Resumable {
    *
    * @param timeout how long to wait before the remaining children are cancelled, or null for the
    *     default
+   * @throws ChildrenFailedException unless every child has completed
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+    ChildGroup group = childrenAllowingIncomplete(name, jobs, timeout);
+    group.throwIfIncomplete();
+    return group;
+  }
+
+  /** Returns a group like {@link #children(String, Map)}, even if some children have failed. */
+  default ChildGroup childrenAllowingIncomplete(String name, Map<String, NewJob> jobs) {
+    return childrenAllowingIncomplete(name, jobs, null);
+  }
+
+  /**
+   * Returns a group like {@link #children(String, Map, Duration)}, even if some children have
+   * failed or the timeout has passed.
+   */
+  default ChildGroup childrenAllowingIncomplete(
+      String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
     throw unsupported();
   }
 
@@ -227,7 +310,7 @@ public interface Resumable {
 
   /**
    * Suspends the execution until an event of this name is {@linkplain JobHandle#sendEvent sent} to
-   * it, or returns an event that was sent earlier. A wait that has timed out can be repeated.
+   * it, or returns an event that was sent earlier. Each wait consumes one event.
    *
    * @param timeout at most 366 days. One below a second is a second
    * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert the value
@@ -244,8 +327,8 @@ public interface Resumable {
 
   /**
    * Suspends the execution until the first of several events is sent to it, or until the timeout.
-   * The times of arrival decide, and the winner is stored under {@code name}. The events stay open
-   * for later calls and aren't consumed, so one that has arrived wins again.
+   * The times of arrival decide, and the winner is stored under {@code name}. The call consumes the
+   * winner, and the other events stay open for later calls.
    *
    * <pre>{@code
    * WorkHandler offer = job -> {

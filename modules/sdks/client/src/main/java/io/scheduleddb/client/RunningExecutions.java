@@ -24,7 +24,7 @@ final class RunningExecutions {
     return ALL.putIfAbsent(new Key(cluster, executionId), attempt);
   }
 
-  void remove(String executionId) {
-    ALL.remove(new Key(cluster, executionId));
+  void remove(String executionId, LeaseState attempt) {
+    ALL.remove(new Key(cluster, executionId), attempt);
   }
 }

@@ -14,9 +14,7 @@ public final class Step extends ApiObject {
     SLEEP,
     /** {@link JobContext#children}. */
     CHILDREN,
-    /**
-     * A step whose exception the handler caught before a wait. Its result describes the exception.
-     */
+    /** A step whose final failure the handler has acted on. Its result describes the failure. */
     FAILURE,
     /** A kind that this release of the client doesn't know. */
     UNRECOGNIZED,

@@ -1,9 +1,10 @@
 package io.scheduleddb.client;
 
 /**
- * Thrown by {@link JobContext#tryStep} after its last try. Every later pass gets the same
- * exception, so it is safe to undo work or to fall back. Unless the handler catches it, the
- * execution fails without a retry.
+ * Thrown by a step whose failure is final: after a {@linkplain JobFailedException#permanent
+ * permanent failure}, the job's last attempt, or the last try of {@link JobContext#tryStep}. Once
+ * the handler acts on it, every later pass gets the same exception, so it is safe to undo work or
+ * to fall back. Unless the handler catches it, the execution fails without a retry.
  */
 public final class StepFailedException extends JobFailedException {
   private static final long serialVersionUID = 1L;
@@ -24,8 +25,8 @@ public final class StepFailedException extends JobFailedException {
   }
 
   /**
-   * Returns the stored summary of the last try's exception. That exception isn't the cause of this
-   * one, because later passes wouldn't have it.
+   * Returns the stored summary of the work's exception. That exception isn't the cause of this one,
+   * because later passes wouldn't have it.
    */
   public String reason() {
     return reason;

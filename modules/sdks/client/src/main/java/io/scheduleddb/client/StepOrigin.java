@@ -1,5 +1,7 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.replay.HistoryProofs;
+
 /**
  * Where a worker's steps and children go. Neither sender is that of the heartbeats, which must not
  * wait behind them.
@@ -14,4 +16,5 @@ record StepOrigin(
     Requests namespaced,
     String queue,
     HandlerLimits limits,
-    HandlerWarnings warnings) {}
+    HandlerWarnings warnings,
+    HistoryProofs proofs) {}

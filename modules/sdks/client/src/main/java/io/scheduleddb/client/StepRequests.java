@@ -58,22 +58,6 @@ final class StepRequests {
     }
   }
 
-  /** Sends a report after the pass has ended, when no thread is left to act on the response. */
-  void sendInBackground(LeaseReport report) {
-    var _ =
-        requests
-            .send(LeaseReport.request(List.of(report)), ReportSender::onlyResult)
-            .whenComplete((result, failure) -> {
-              // The lease has ended if the execution has resumed in the meantime.
-              if (failure != null && !(failure instanceof ApiException e && e.status() == 409)) {
-                BackgroundLog.log(
-                    Level.WARNING,
-                    "A suspended execution was not woken, and will continue when its wait ends: "
-                        + failure);
-              }
-            });
-  }
-
   /**
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns
    * false if the namespace or the cluster is full, which waiting alone doesn't change.

@@ -286,6 +286,12 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   @Override
+  public boolean sendEvent(String name, @Nullable Object value, String eventId) {
+    requireOwnJob();
+    return jobs.sendEvent(id, name, value, RequestOption.eventId(eventId));
+  }
+
+  @Override
   public void cancel() {
     try {
       requireOwnJob();

@@ -84,8 +84,8 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
 
   /**
    * Returns a copy that has at most one unfinished job for each key. A job's {@code unique_key} is
-   * {@code queue/name/key}, so other tasks can use the same keys. Children, recurring jobs and jobs
-   * with predecessors get no key.
+   * {@code queue/name/key}, so other tasks can use the same keys. Recurring jobs and jobs with
+   * predecessors get no key. A child whose key is held takes the outcome of the holder.
    *
    * @param key derives the key from a payload, such as {@code order -> order.id()}
    */
@@ -180,15 +180,15 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
       throw new IllegalArgumentException(
           "the unique key of " + this + " is null or empty; expected a key for every payload");
     }
-    // Spring supplies a missing queue later, and then adds it to the key.
+    // Spring or a parent supplies a missing queue later, and then adds it to the key.
     job.uniqueKey(Objects.toString(fields.get("queue"), "") + "/" + name + "/" + key);
   }
 
-  /** Removes a derived key from the fields of a child, which its own key identifies. */
-  static void removeDerivedKey(Map<String, @Nullable Object> child) {
+  /** Adds the queue of a child to its derived key, if the task had none. */
+  static void completeDerivedKey(Map<String, @Nullable Object> child) {
     if (child.get("unique_key") instanceof String key
-        && key.startsWith("/" + child.get("handler") + "/", key.indexOf('/'))) {
-      UNIQUE_FIELDS.forEach(child::remove);
+        && key.startsWith("/" + child.get("handler") + "/")) {
+      child.put("unique_key", child.get("queue") + key);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.replay.HistoryProofs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,7 +58,8 @@ public final class Worker implements AutoCloseable {
                 builder.requests.independent(),
                 builder.queue,
                 new HandlerLimits(builder.options, builder.requests.independent()),
-                new HandlerWarnings()),
+                new HandlerWarnings(),
+                new HistoryProofs()),
             concurrency,
             builder.threads,
             builder.interceptors,

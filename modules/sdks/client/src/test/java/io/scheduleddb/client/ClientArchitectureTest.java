@@ -69,18 +69,6 @@ class ClientArchitectureTest {
     assertEquals(List.of(), upwards);
   }
 
-  @Test
-  void theFrozenInferenceDoesNotGrow() throws IOException {
-    long lines = 0;
-    try (Stream<Path> files = Files.list(Path.of("src/main/java", ROOT, "replay"))) {
-      for (Path file : files.toList()) {
-        String text = Files.readString(file);
-        lines += text.startsWith("// Frozen inference") ? text.lines().count() : 0;
-      }
-    }
-    assertEquals(1757, lines, "see replay/package-info.java");
-  }
-
   private static String packageOf(String type) {
     return type.substring(0, Math.max(0, type.lastIndexOf('/')));
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.junit;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.PayloadCodec;
+import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.Worker;
 import java.time.Clock;
@@ -334,8 +335,22 @@ public final class ScheduledDbExtension
    * @return false if the name already had a value
    */
   public boolean sendEvent(String jobId, String name, @Nullable Object value) {
+    return send(jobId, name, value);
+  }
+
+  /**
+   * Sends an event with an ID, which queues up behind the others of its name.
+   *
+   * @return false if the job already had an event with this name and ID
+   */
+  public boolean sendEvent(String jobId, String name, @Nullable Object value, String id) {
+    return send(jobId, name, value, RequestOption.eventId(id));
+  }
+
+  private boolean send(
+      String jobId, String name, @Nullable Object value, RequestOption... options) {
     advance(Duration.ZERO);
-    boolean isApplied = client().jobs().sendEvent(jobId, name, value);
+    boolean isApplied = client().jobs().sendEvent(jobId, name, value, options);
     advance(Duration.ZERO);
     return isApplied;
   }

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The handle of a job that may still be in the table. */
@@ -136,9 +137,18 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   @Override
   public boolean sendEvent(String name, @Nullable Object value) {
+    return send(stored -> stored.sendEvent(name, value));
+  }
+
+  @Override
+  public boolean sendEvent(String name, @Nullable Object value, String id) {
+    return send(stored -> stored.sendEvent(name, value, id));
+  }
+
+  private boolean send(Predicate<JobHandle<R>> event) {
     awaitRelay(RELAY_TIMEOUT);
     try {
-      return parts.client().job(task, ownId()).sendEvent(name, value);
+      return event.test(parts.client().job(task, ownId()));
     } catch (ApiException e) {
       throw explained(e);
     }

@@ -2,6 +2,7 @@ package io.scheduleddb.spring;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.outbox.Outbox;
 import org.springframework.beans.factory.ObjectProvider;
@@ -39,13 +40,13 @@ final class ActuatorConfiguration {
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE + 1)
   @ConditionalOnClass(name = "org.slf4j.MDC")
-  ThreadContext scheduledDbMdc() {
+  HandlerInterceptor scheduledDbMdc() {
     return new HandlerMdc();
   }
 
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE + 2)
-  ThreadContext scheduledDbObservations(ObjectProvider<ObservationRegistry> registries) {
+  HandlerInterceptor scheduledDbObservations(ObjectProvider<ObservationRegistry> registries) {
     return new HandlerObservations(registries.getIfUnique(() -> ObservationRegistry.NOOP));
   }
 

@@ -1,9 +1,7 @@
 package io.scheduleddb.spring;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.function.Supplier;
+import io.scheduleddb.client.transaction.ThreadContext;
+import io.scheduleddb.client.transaction.ThreadContexts;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +14,9 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.Pointcuts;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Carries the {@link MethodAttempt} of an {@code @Async} method to the executor's thread, with one
@@ -34,13 +30,7 @@ final class AsyncMethods implements BeanPostProcessor {
           new AnnotationMatchingPointcut(null, JobHandler.class, true),
           new AnnotationMatchingPointcut(null, ScheduledJob.class, true));
 
-  private final Supplier<List<ThreadContext>> contexts;
-
-  private record Handoff(MethodAttempt attempt, List<ThreadContext.Captured> contexts) {}
-
-  AsyncMethods(ObjectProvider<ThreadContext> contexts) {
-    this.contexts = SingletonSupplier.of(() -> contexts.orderedStream().toList());
-  }
+  private record Handoff(MethodAttempt attempt, ThreadContext.Captured contexts) {}
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
@@ -50,7 +40,7 @@ final class AsyncMethods implements BeanPostProcessor {
         if (advisors[i] instanceof AsyncAnnotationAdvisor
             && AopUtils.canApply(ANNOTATED, AopUtils.getTargetClass(bean))) {
           proxy.addAdvisor(i + 1, advisor(AsyncMethods::afterHandoff));
-          proxy.addAdvisor(i, advisor(this::beforeHandoff));
+          proxy.addAdvisor(i, advisor(AsyncMethods::beforeHandoff));
         }
       }
     }
@@ -61,16 +51,14 @@ final class AsyncMethods implements BeanPostProcessor {
     return new DefaultPointcutAdvisor(ANNOTATED, interceptor);
   }
 
-  private @Nullable Object beforeHandoff(MethodInvocation call) throws Throwable {
+  private static @Nullable Object beforeHandoff(MethodInvocation call) throws Throwable {
     MethodAttempt attempt = MethodAttempt.current();
     Object target = call.getThis();
     if (attempt != null && target != null) {
       Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(target));
       if (attempt.isOf(ClassUtils.getQualifiedMethodName(call.getMethod(), type))) {
         ((ProxyMethodInvocation) call)
-            .setUserAttribute(
-                ATTEMPT,
-                new Handoff(attempt, contexts.get().stream().map(ThreadContext::capture).toList()));
+            .setUserAttribute(ATTEMPT, new Handoff(attempt, ThreadContexts.capture()));
       }
     }
     return call.proceed();
@@ -82,12 +70,11 @@ final class AsyncMethods implements BeanPostProcessor {
         || handoff.attempt.equals(MethodAttempt.current())) {
       return call.proceed();
     }
-    Deque<Runnable> unbind = new ArrayDeque<>();
+    Runnable unbind = handoff.contexts.bind();
     try {
-      handoff.contexts.forEach(each -> unbind.push(each.bind()));
       return handoff.attempt.proceedAsync(call);
     } finally {
-      unbind.forEach(Runnable::run);
+      unbind.run();
     }
   }
 }

@@ -3,11 +3,14 @@ package io.scheduleddb.spring;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.ReceiverContext;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.client.transaction.ThreadContext;
+import io.scheduleddb.client.transaction.ThreadContexts;
 
 /** Runs each attempt in a Micrometer observation, which continues the trace of its job. */
-final class HandlerObservations implements ThreadContext {
+final class HandlerObservations implements HandlerInterceptor, ThreadContext {
   private final ObservationRegistry registry;
 
   HandlerObservations(ObservationRegistry registry) {
@@ -30,10 +33,12 @@ final class HandlerObservations implements ThreadContext {
             .highCardinalityKeyValue("job.attempt", Integer.toString(job.attempt()));
     observation.observeChecked(() -> {
       boolean hasReturned = false;
+      Runnable unregister = ThreadContexts.add(this);
       try {
         next.handle(job);
         hasReturned = true;
       } finally {
+        unregister.run();
         observation.lowCardinalityKeyValue("outcome", HandlerOutcome.of(job, hasReturned).tag());
       }
     });

@@ -1,6 +1,7 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.transaction.ThreadContext;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -45,6 +46,13 @@ final class MethodAttempt {
     MethodAttempt outer = CURRENT.get();
     CURRENT.set(this);
     return outer == null ? CURRENT::remove : () -> CURRENT.set(outer);
+  }
+
+  /**
+   * Gives each branch of {@link JobContext#all} an attempt, because it has its own transactions.
+   */
+  ThreadContext.Captured forBranches() {
+    return () -> new MethodAttempt(job, "a branch of " + methodName).bind();
   }
 
   boolean isOf(String qualifiedMethodName) {

@@ -4,6 +4,7 @@ import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.client.transaction.ThreadContexts;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -127,6 +128,7 @@ final class MethodHandler implements WorkHandler {
             .toArray();
     MethodAttempt attempt = new MethodAttempt(job, toString());
     Runnable unbind = attempt.bind();
+    Runnable unregister = ThreadContexts.add(attempt::forBranches);
     try {
       Object returned =
           task != null
@@ -143,6 +145,7 @@ final class MethodHandler implements WorkHandler {
       }
       throw e.getCause() instanceof Exception cause ? cause : e;
     } finally {
+      unregister.run();
       unbind.run();
     }
   }

@@ -30,8 +30,8 @@ public final class ScheduledDbAutoConfiguration {
   ScheduledDbAutoConfiguration() {}
 
   @Bean
-  static AsyncMethods scheduledDbAsyncMethods(ObjectProvider<ThreadContext> contexts) {
-    return new AsyncMethods(contexts);
+  static AsyncMethods scheduledDbAsyncMethods() {
+    return new AsyncMethods();
   }
 
   @Bean

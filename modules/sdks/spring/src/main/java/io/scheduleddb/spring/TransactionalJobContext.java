@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,23 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public <T extends @Nullable Object> List<T> all(
+      int concurrency, List<? extends Callable<T>> branches) throws Exception {
+    StepTransaction.requireNone("all()");
+    return job.all(concurrency, branches);
+  }
+
+  @Override
+  public boolean changed(String name) {
+    return job.changed(name);
+  }
+
+  @Override
+  public void retire(Pattern names) {
+    job.retire(names);
+  }
+
+  @Override
   public void sleep(String name, Duration duration) {
     StepTransaction.requireNone("sleep(\"" + name + "\")");
     job.sleep(name, duration);
@@ -108,9 +126,10 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
-  public ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+  public ChildGroup childrenAllowingIncomplete(
+      String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
     StepTransaction.requireNone("children(\"" + name + "\")");
-    return job.children(name, jobs, timeout);
+    return job.childrenAllowingIncomplete(name, jobs, timeout);
   }
 
   @Override

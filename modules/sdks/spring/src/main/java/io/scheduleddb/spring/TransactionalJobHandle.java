@@ -79,6 +79,11 @@ final class TransactionalJobHandle<R extends @Nullable Object> implements JobHan
   }
 
   @Override
+  public boolean sendEvent(String name, @Nullable Object value, String id) {
+    return afterCommit("sendEvent()", () -> handle.sendEvent(name, value, id));
+  }
+
+  @Override
   public void cancel() {
     outbox.cancel(handle);
   }

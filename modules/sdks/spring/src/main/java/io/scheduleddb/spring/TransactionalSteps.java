@@ -56,7 +56,7 @@ public final class TransactionalSteps {
    * Runs {@code work} unless the step is stored, like {@link JobContext#step(String, Class,
    * Callable)}.
    *
-   * @throws Exception if the work throws, its transaction fails, or the handler is stopped
+   * @throws Exception if the failure of the work or its transaction is final
    */
   public <T> T step(JobContext job, String name, Class<T> type, Callable<? extends T> work)
       throws Exception {
@@ -66,7 +66,7 @@ public final class TransactionalSteps {
   /**
    * Runs a step whose value has a generic type, such as {@code List<Order>}.
    *
-   * @throws Exception if the work throws, its transaction fails, or the handler is stopped
+   * @throws Exception if the failure of the work or its transaction is final
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
   public <T> T step(JobContext job, String name, Type type, Callable<? extends T> work)
@@ -77,7 +77,7 @@ public final class TransactionalSteps {
   /**
    * Runs a step that has no value.
    *
-   * @throws Exception if the work throws, its transaction fails, or the handler is stopped
+   * @throws Exception if the failure of the work or its transaction is final
    */
   public void step(JobContext job, String name, StepAction work) throws Exception {
     runner.run(
@@ -90,7 +90,7 @@ public final class TransactionalSteps {
    * Runs a step with its own retries, like {@link JobContext#tryStep(String, Class, int,
    * Callable)}. Each try has its own transaction, and also fails if that can't commit.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   public <T> T tryStep(
       JobContext job, String name, Class<T> type, int attempts, Callable<? extends T> work)
@@ -101,7 +101,7 @@ public final class TransactionalSteps {
   /**
    * Tries a step that has another first backoff, or whose value has a generic type.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
   public <T> T tryStep(
@@ -120,7 +120,7 @@ public final class TransactionalSteps {
   /**
    * Tries a step that has no value.
    *
-   * @throws Exception if the last try has failed, or the handler is stopped
+   * @throws Exception if the last try has failed
    */
   public void tryStep(JobContext job, String name, int attempts, StepAction work) throws Exception {
     var retry = new StepRunner.Retry(attempts, FIRST_BACKOFF);

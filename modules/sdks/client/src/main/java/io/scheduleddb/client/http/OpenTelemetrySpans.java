@@ -81,7 +81,8 @@ public final class OpenTelemetrySpans {
    * request's {@code traceparent} with a child of its thread's span, which may be another caller's.
    */
   @SuppressWarnings("try") // The scope only needs to be closed.
-  public static <T> T callIn(@Nullable String traceparent, Callable<T> action) throws Exception {
+  public static <T extends @Nullable Object> T callIn(
+      @Nullable String traceparent, Callable<T> action) throws Exception {
     try (AutoCloseable scope = API == null ? null : API.enter(traceparent)) {
       return action.call();
     }

@@ -1,27 +1,26 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.StepCall.Phase;
-import io.scheduleddb.client.replay.WorkerNotes.Note;
-import io.scheduleddb.client.text.ErrorText;
-import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One pass of a handler through its steps and waits, which any of its threads can call. */
+/** One pass of a handler through its steps and waits. Results are the entries of their steps. */
 public final class HandlerPass {
   private final PassState pass;
   private final StepNames names;
-  private final CallOrder order;
-  private final CaughtFailures caught;
   private final PassReports reports;
-  private final PassGate gate;
+  private final FinalFailures failures;
+  private final PassDriver driver;
+  private final CallGate gate;
+  private final HangingTries hanging;
+  private final Waits waits;
+  private final Steps steps;
   private final PassOutcome outcome;
-  private final CallGuard guard;
-  private final Tries tries;
-  private final Choices choices;
 
   /** Runs a step and returns its value as JSON, or prepares a wait. */
   @FunctionalInterface
@@ -29,39 +28,48 @@ public final class HandlerPass {
     T run(StepId id) throws E;
   }
 
-  public HandlerPass(Map<String, ?> lease, PassHost host, HandlerThreads threads) {
-    this(lease, host, threads, new PassTimer());
+  @FunctionalInterface
+  private interface Call<T extends @Nullable Object, E extends Exception> {
+    T run(Branch branch) throws E;
   }
 
-  HandlerPass(Map<String, ?> lease, PassHost host, HandlerThreads threads, PassTimer timer) {
-    pass = new PassState(lease, host, threads, timer);
-    names = new StepNames(pass);
-    order = new CallOrder(pass);
-    caught = new CaughtFailures(pass, names);
-    LateCalls late = new LateCalls(pass, order.limit);
-    reports = new PassReports(pass, caught);
-    gate = new PassGate(pass, order, late, reports, caught);
-    guard = new CallGuard(pass, names, order, caught, late, gate);
-    outcome = new PassOutcome(pass, order, caught, late, reports, gate);
-    tries = new Tries(this, pass, names);
-    choices = new Choices(this, pass, names);
+  public HandlerPass(
+      Map<String, ?> lease, PassHost host, HandlerThreads threads, HistoryProofs proofs) {
+    this(lease, host, threads, proofs, PassDriver.Patience.DEFAULT);
   }
 
-  public Tries tries() {
-    return tries;
-  }
-
-  public Choices choices() {
-    return choices;
+  HandlerPass(
+      Map<String, ?> lease,
+      PassHost host,
+      HandlerThreads threads,
+      HistoryProofs proofs,
+      PassDriver.Patience patience) {
+    String execution = StepNames.identity(lease);
+    pass = new PassState(lease, host, threads, proofs.take(execution));
+    names = new StepNames(pass, lease);
+    reports = new PassReports(pass);
+    failures = new FinalFailures(pass, reports);
+    driver = new PassDriver(pass, reports, failures, patience);
+    gate = new CallGate(pass, names, driver, failures);
+    hanging = new HangingTries(pass, reports, failures);
+    OpenEvents events = new OpenEvents(pass, names, lease);
+    waits = new Waits(pass, names, gate, driver, reports, failures, events);
+    steps = new Steps(pass, names, gate, driver, reports, failures, hanging, waits);
+    outcome = new PassOutcome(pass, reports, failures, hanging, ids -> proofs.put(execution, ids));
   }
 
   public PassOutcome outcome() {
     return outcome;
   }
 
-  /** Returns the text from which the idempotency key of a step is derived. */
-  public String keyText(String name) {
-    return pass.locked(() -> names.keyText(name));
+  /** Returns the idempotency key of a step's first use. */
+  public static String firstKey(Map<String, ?> lease, String name) {
+    return StepNames.key(lease, name);
+  }
+
+  /** Returns the idempotency key of the running use of a step, or else of the latest. */
+  public String key(String name) {
+    return names.key(name);
   }
 
   /** Fails the attempt, even if the handler catches the returned exception. */
@@ -70,215 +78,141 @@ public final class HandlerPass {
   }
 
   public void checkLength(String subject, String name) {
-    names.checkLength(subject, name);
+    names.checkLength(subject, name, "");
+  }
+
+  /** Checks the value of a step whose work has finished, before its scope commits. */
+  public void checkValue(StepId id, @Nullable Object json) {
+    steps.checkValue(id, json);
   }
 
   /** Returns whether all children of a group have been created. */
   public boolean isSealed(StepId group) {
-    return pass.locked(
-        () -> Stream.ofNullable(pass.stored.get(group)).anyMatch(each -> each.has("sealed")));
+    return pass.locked(() -> pass.stored.isSealed(group));
+  }
+
+  /** Returns whether this pass has run the step whose failure caused the retry. */
+  public boolean hasReachedFailedStep() {
+    return steps.hasReachedFailedStep;
   }
 
   /** Refuses all further calls with this message. */
   public void end(String message) {
-    guard.endedAs = message;
+    gate.endedAs = message;
+    hanging.close();
   }
 
-  /** Runs a step unless it is stored, and converts its entry before its turn. */
-  public <R extends @Nullable Object> R step(
-      String name, Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
-    tries.forgetKey(name);
-    return step("step", name, work, entry -> read.apply(tries.requirePlain(entry)));
-  }
-
-  <R extends @Nullable Object> R step(
-      String method, String name, Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
-    StepCall call = guard.enter(method, name, "step");
+  private <T extends @Nullable Object, E extends Exception> T call(
+      String method, String name, Call<T, E> body) throws E {
+    String call = method + (name.isEmpty() ? "()" : "(\"" + name + "\")");
+    Branch branch = gate.enter(call, method.equals("step"));
     try {
-      if (!pass.locked(() -> pass.stored.isDone(call.id))) {
-        start(call);
-        run(call, work);
-      }
-      StepEntry entry = entryOf(call);
-      if (entry.is("failure")) {
-        throw replayFailure(call, entry);
-      }
-      return deliver(call, read);
+      return body.run(branch);
     } finally {
-      guard.leave(call);
+      gate.leave(branch);
     }
   }
 
-  private void run(StepCall call, Work<?, ?> work) throws Exception {
-    Object json;
-    try {
-      json = HandlerThreads.work(call, () -> work.run(call.id));
-    } catch (Exception | Error e) {
-      if (!pass.host.isSuspension(e)) {
-        failed(call, e);
-      } else if (pass.locked(() -> call.enclosesWait)) {
-        pass.reject(CallGuard.INSIDE_STEP, "a wait on another thread");
-      }
-      throw e;
-    }
-    reports.storeFailures(() ->
-        caught.take(
-            each -> each.id.name().equals(call.id.name()) && !each.id.equals(call.id), false));
-    reports.store(
-        pass.<@Nullable Note>locked(() ->
-            call.inside.isEmpty() || !pass.stored.hasRoom()
-                ? null
-                : pass.stored.notes.ofNesting(call.id.name(), call.inside)));
-    reports.store(new Note(call.id, "step", json));
+  public Map<?, ?> step(String name, Work<?, ?> work) throws Exception {
+    return call("step", name, branch -> steps.run(branch, name, null, work).json());
   }
 
-  private void failed(StepCall call, Throwable error) {
-    pass.host.log("The step " + call.id + " failed: " + ErrorText.summary(error));
-    boolean isCancelled =
-        call.isBranch
-            && (call.thread.isInterrupted()
-                || ErrorText.chain(error).stream()
-                    .anyMatch(each ->
-                        each instanceof InterruptedException
-                            || each.getClass() == InterruptedIOException.class));
-    synchronized (pass) {
-      if (pass.host.isStopped()) {
-        // The step was interrupted, so the handler must not continue as if it had failed.
-        pass.fail(error);
-      }
-      call.rank = new Rank(pass.stored.cursor(), Long.MAX_VALUE);
-      // The waits of its siblings should be known when it throws.
-      call.delayMs = call.isBranch ? PassTimer.GRACE_MS / 2 : 0;
-    }
-    if (!isCancelled && !call.isNested) {
-      gate.await(call, Phase.READY);
-    }
-    synchronized (pass) {
-      caught.add(call, error, isCancelled);
-      if (isCancelled || gate.isCancelled(call)) {
-        guard.cancel(call);
-      } else if (!pass.isOpen() && pass.failure == null && !call.isNested) {
-        outcome.failUnobserved(call.id, error);
-      }
-    }
-  }
-
-  private Exception replayFailure(StepCall call, StepEntry entry) {
-    Throwable error = StoredFailures.recreate(entry.details());
-    // Only the last try has a rank.
-    if (pass.locked(() -> caught.triesLeft(entry) <= 1)) {
-      awaitTurn(call);
-    }
-    synchronized (pass) {
-      caught.addReplay(call, entry, error);
-    }
-    if (error instanceof Error fatal) {
-      throw fatal;
-    }
-    return error instanceof Exception exception ? exception : new RuntimeException(error);
+  public Map<?, ?> tryStep(String name, Retries retries, Work<?, ?> work) throws Exception {
+    return call(
+        "tryStep",
+        name,
+        branch -> {
+          names.checkLength("the name of the tryStep", name, FailureRecords.BACKOFF);
+          retries.check(name, pass);
+          return steps.run(branch, name, retries, work).json();
+        });
   }
 
   /**
-   * Returns the converted entry of a wait once it is over, or throws the suspension.
+   * Waits for a sleep or a group.
    *
    * @param method names the call in messages
-   * @param kind the server's name for the kind of wait, or {@code snooze}
+   * @param kind the server's name for the kind of wait
    */
-  public <R extends @Nullable Object> R await(
-      String method,
-      String name,
-      String kind,
-      Work<PendingWait, InterruptedException> begin,
-      Function<Map<?, ?>, R> read)
-      throws InterruptedException {
-    StepCall call = guard.enter(method, name, kind);
-    try {
-      if (!pass.locked(() -> pass.stored.isDone(call.id))) {
-        if (kind.equals("children") && !isSealed(call.id)) {
-          start(call);
-        }
-        guard.requireActive(call);
-        addWait(call, begin.run(call.id));
-        if (!gate.await(call, Phase.WAITING)) {
-          throw guard.unwind(call);
-        }
-        if (call.wait instanceof Choice choice) {
-          reports.storeFailures(() -> caught.takeBefore(call));
-          reports.store(new Note(call.id, "step", pass.locked(choice::decide)));
-        }
-      }
-      return deliver(call, read);
-    } finally {
-      guard.leave(call);
-    }
+  public Map<?, ?> await(
+      String method, String name, String kind, Work<PendingWait, InterruptedException> begin) {
+    return call(method, name, branch -> waits.await(branch, name, kind, begin).json());
   }
 
-  private void addWait(StepCall call, PendingWait wait) {
+  public Map<?, ?> awaitEvent(String name, Duration timeout) {
+    return call("waitForEvent", name, branch -> waits.awaitEvent(branch, name, timeout).json());
+  }
+
+  /**
+   * Returns the event that has won, or empty after the deadline.
+   *
+   * @param end the field {@code delay} or {@code until} of the deadline
+   */
+  public Optional<Map<?, ?>> awaitAny(String name, List<String> events, Map<String, Object> end) {
+    return call(
+        "waitForAny",
+        name,
+        branch -> waits.awaitAny(branch, name, events, end).map(StepEntry::json));
+  }
+
+  public void snooze(Duration delay) {
+    call(
+        "snooze",
+        "",
+        branch -> {
+          waits.snooze(branch, delay);
+          return true;
+        });
+  }
+
+  public <T extends @Nullable Object> List<T> all(
+      int concurrency, List<? extends Callable<T>> functions) throws Exception {
+    return call(
+        "all",
+        "",
+        branch -> {
+          if (concurrency < 1) {
+            throw pass.reject("all() has the concurrency %d; expected at least 1", concurrency);
+          } else if (functions.size() > Join.MAX_BRANCHES) {
+            throw pass.reject(
+                "all() has %d branches; the limit is %d, so use children for more work",
+                functions.size(), Join.MAX_BRANCHES);
+          }
+          Join<T> join = new Join<>(pass, failures, branch);
+          join.start(concurrency, functions);
+          driver.park(branch);
+          return join.outcome();
+        });
+  }
+
+  /** Returns whether the execution began with a change, and stores that answer. */
+  public boolean changed(String name) {
+    return call(
+        "changed",
+        name,
+        branch -> {
+          names.checkLength("the name of the change", name, History.CHANGED);
+          StepId id = new StepId(name + History.CHANGED, 1);
+          if (pass.locked(() -> names.hasCalls() || branch.parent != null)) {
+            throw pass.fail(
+                pass.host.newFailure(
+                    "changed(\"%s\") was called after a step or a wait, or in a branch; call it at the beginning of the handler"
+                        .formatted(name),
+                    false));
+          }
+          if (!pass.locked(() -> pass.stored.isDone(id))
+              && !reports.store(new NewStep(id, !pass.stored.hasProgress()))) {
+            throw pass.unwind(branch);
+          }
+          return pass.locked(() -> Objects.requireNonNull(pass.stored.get(id)).has("result"));
+        });
+  }
+
+  /** Takes the stored steps and waits with a matching name out of the history. */
+  public void retire(Predicate<String> name) {
     synchronized (pass) {
-      for (StepCall other : pass.calls) {
-        other.enclosesWait |= other.encloses(call);
-      }
-      call.wait = wait;
-    }
-  }
-
-  /** Stores the decisions that have led to new work, before that work can have an effect. */
-  private void start(StepCall call) throws InterruptedException {
-    if (call.isBranch && !call.isNested && pass.locked(order::isBehind)) {
-      gate.await(call, Phase.STARTING);
-    }
-    guard.requireActive(call);
-    boolean followsRace;
-    synchronized (pass) {
-      pass.calls.stream()
-          .filter(each -> !each.isDelivered && gate.isCancelled(each))
-          .forEach(guard::cancel);
-      followsRace =
-          pass.hasDecided
-              || (!call.isNested && pass.calls.stream().anyMatch(each -> each.since < call.since));
-      pass.hasDecided = false;
-    }
-
-    reports.storeFailures(() -> caught.takeBefore(call));
-    if (followsRace) {
-      reports.flushMarks();
-    }
-    synchronized (pass) {
-      guard.requireActive(call);
-      caught.started++;
-      order.expired.workStarts();
-      pass.hasReachedFailedStep |= pass.isFailedStep(call.id);
-    }
-  }
-
-  private StepEntry entryOf(StepCall call) {
-    return pass.locked(() -> Objects.requireNonNull(pass.stored.get(call.id)));
-  }
-
-  /** Converts a result before its turn, so that the time this takes can't decide a race. */
-  private <R extends @Nullable Object> R deliver(StepCall call, Function<Map<?, ?>, R> read) {
-    try {
-      return read.apply(entryOf(call).json());
-    } finally {
-      awaitTurn(call);
-      synchronized (pass) {
-        names.succeed(call);
-        caught.succeeded(call);
-      }
-    }
-  }
-
-  private void awaitTurn(StepCall call) {
-    call.rank = pass.locked(() -> pass.rank(call));
-    if (call.isNested || gate.await(call, Phase.READY)) {
-      return;
-    }
-    synchronized (pass) {
-      // A finished step may return out of turn, because its branch can't start anything else.
-      if (!call.isStep() || (pass.suspension != null && !pass.host.isStopped())) {
-        throw guard.unwind(call);
-      }
-      guard.cancel(call);
+      pass.history.retire(name);
+      pass.noteActivity();
     }
   }
 }

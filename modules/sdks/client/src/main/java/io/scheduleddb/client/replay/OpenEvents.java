@@ -11,68 +11,82 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The events that {@code waitForAny} keeps open for as long as the execution may wait, so that a
- * sender is never refused between two calls. The methods need the lock of the pass.
+ * The events of {@code waitForAny}, which stay open for as long as the execution may wait, so that
+ * a sender is never refused between two calls. The methods need the lock of the pass.
  *
- * <p>Each use of an event belongs to the kind of call that has come first, and a mark tells later
- * passes which that was. {@code waitForAny} can share the wait of a {@code waitForEvent}, and opens
- * the next use after its timeout. The reverse would leave {@code waitForEvent} without a deadline.
+ * <p>Each use of an event is consumed once: by a decision, or by a {@code waitForEvent} of its own.
+ * A mark tells later passes which uses belong to {@code waitForAny}.
  */
 final class OpenEvents {
   private static final Duration LONGEST_WAIT = Duration.ofDays(366);
   private static final Duration LIFETIME = LONGEST_WAIT.minusDays(1);
 
   private final PassState pass;
+  private final StepNames names;
   private final Map<String, ?> lease;
+  private final Set<StepId> consumed = new HashSet<>();
 
-  /** The uses for which a {@code waitForEvent} is in progress. */
-  final Set<StepId> claimed = new HashSet<>();
-
-  OpenEvents(PassState pass, Map<String, ?> lease) {
+  OpenEvents(PassState pass, StepNames names, Map<String, ?> lease) {
     this.pass = pass;
+    this.names = names;
     this.lease = lease;
+    pass.stored.leased.stream()
+        .filter(each -> each.id().name().endsWith(Choice.DECISION))
+        .forEach(each -> winnerOf(each).ifPresent(consumed::add));
   }
 
-  /** Returns the first use that hasn't timed out. */
-  StepId currentUse(String event) {
-    StepId id = new StepId(event, 1);
-    while (Stream.ofNullable(pass.stored.get(id)).anyMatch(each -> each.has("timed_out"))) {
+  /** Returns the event that a stored decision has consumed. */
+  Optional<StepId> winnerOf(StepEntry decision) {
+    Map<?, ?> value = decision.details();
+    return value.get("event") instanceof String event
+        ? Optional.of(new StepId(event, (int) StepEntry.number(value, "use", firstValue(event))))
+        : Optional.empty();
+  }
+
+  /** Returns the value of the decision for an event. */
+  Map<String, ?> consume(StepId event) {
+    consumed.add(event);
+    pass.marks.open(event);
+    return event.use() == firstValue(event.name())
+        ? Map.of("event", event.name())
+        : Map.of("event", event.name(), "use", event.use());
+  }
+
+  private int firstValue(String event) {
+    return firstUse(new StepId(event, 1), Set.of()).use();
+  }
+
+  private StepId firstUse(StepId from, Set<StepId> taken) {
+    StepId id = from;
+    while (taken.contains(id)
+        || Stream.ofNullable(pass.stored.get(id)).anyMatch(each -> each.has("timed_out"))) {
       id = id.plus(1);
     }
     return id;
   }
 
-  /** Marks a wait as part of a {@code waitForAny}, unless another call has begun it. */
-  void keep(StepId wait) {
-    StepEntry entry = pass.stored.get(wait);
-    if (!claimed.contains(wait)
-        && !pass.made.containsKey(wait)
-        && (entry == null || !entry.isWait())) {
-      pass.marks.add(Mark.OPEN, wait.markId());
-    }
-  }
-
-  boolean isKept(StepId wait) {
-    return pass.marks.has(Mark.OPEN, "") && pass.marks.has(Mark.OPEN, wait.markId());
+  /** Returns the use that can win. There is none while a {@code waitForEvent} has the name. */
+  Stream<StepId> available(String event) {
+    StepId first = new StepId(event, 1);
+    boolean isEvent = Stream.ofNullable(pass.stored.get(first)).anyMatch(each -> each.is("event"));
+    return names.isPending(event)
+        ? Stream.empty()
+        : Stream.of(firstUse(isEvent ? names.next(event) : first, consumed));
   }
 
   /**
-   * Returns the wait for an event, unless a {@code waitForEvent} sends it with its own timeout.
+   * Returns the wait for an event.
    *
    * @param untilDeadline its least duration, which matters in the execution's last day
    */
-  Optional<Map<String, Object>> waitFor(String event, Duration untilDeadline) {
-    StepId id = currentUse(event);
-    if (claimed.contains(id)) {
-      return Optional.empty();
-    }
-    keep(id);
+  Map<String, Object> waitFor(StepId event, Duration untilDeadline) {
+    pass.marks.open(event);
     // The server adds the timeout to its own time, which can be as late as the end of the lease.
     Duration left = timeUntil(time("scheduled_at").plus(LIFETIME)).minus(span("work_timeout"));
     Duration timeout = Collections.max(List.of(left, untilDeadline, Duration.ofSeconds(1)));
-    Map<String, Object> fields = id.fields("event");
+    Map<String, Object> fields = event.fields("event");
     fields.put("timeout", Collections.min(List.of(timeout, LONGEST_WAIT)).toString());
-    return Optional.of(fields);
+    return fields;
   }
 
   /** Measures from the start of the lease on the server's clock, which a test may have advanced. */

@@ -10,8 +10,8 @@ public interface PassHost {
   /** Sends a report under the lease, repeats it during an outage, and returns the response. */
   Map<String, ?> send(String subject, Map<String, Object> report) throws InterruptedException;
 
-  /** Sends a report after the lease has ended. */
-  void wake(Map<String, Object> report);
+  /** Ends the lease with a suspension, although the handler is still running. */
+  void suspendEarly(Map<String, Object> report);
 
   /** Adds a line to the attempt's log. */
   void log(String line);
@@ -19,11 +19,18 @@ public interface PassHost {
   /** Warns once per handler and topic. The predicate completes "The handler". */
   void warn(String topic, String predicate);
 
+  /** Lets a stop interrupt the current thread too, and returns the action that undoes that. */
+  Runnable addBranchThread();
+
+  /** Stops the handler as its work timeout would. */
+  void timeOut();
+
   boolean isStopped();
 
-  boolean isWorkerStopping();
+  Duration workTimeout();
 
-  boolean isAboutToTimeOut();
+  /** Returns the time since the lease began. */
+  Duration elapsed();
 
   boolean isLastAttempt();
 

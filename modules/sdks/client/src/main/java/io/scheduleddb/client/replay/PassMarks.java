@@ -1,91 +1,82 @@
 package io.scheduleddb.client.replay;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.LongStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The short strings in which passes tell later ones how their calls were related. They are sent
- * with the next report.
+ * The short texts in which a pass informs later ones. ID is a {@link StepId#markId}.
+ *
+ * <ul>
+ *   <li>{@code j:open ID}: the wait belongs to {@code waitForAny}.
+ *   <li>{@code j:history ORDER}: the steps up to this order precede a real wait.
+ *   <li>{@code j:skipped ID N}: the step isn't history if its highest N is odd.
+ * </ul>
  */
 final class PassMarks {
-  private static final int MAX_MARKS = 3900;
+  private static final int MAX_MARKS = 4000;
+  private static final String OPEN = "j:open ";
+  private static final Pattern HISTORY = Pattern.compile("j:history (\\d{1,9})");
+  private static final Pattern SKIPPED = Pattern.compile("j:skipped (\\w+) (\\d{1,9})");
 
-  /** Keeps room for the marks of the calls, which decide results. */
-  private static final int MAX_MARKS_FOR_WAKE_UPS = 2000;
-
-  private final NavigableSet<String> all = new TreeSet<>();
-  private final Set<String> unsent = new HashSet<>();
+  /** The highest order that is history. */
+  final long historyOrder;
 
   /** Includes the marks of other SDKs, which share the limit. */
-  private int count;
+  private final Set<String> all = new HashSet<>();
+
+  private final Set<String> unsent = new LinkedHashSet<>();
+  private final Map<String, Integer> skips = new HashMap<>();
 
   PassMarks(Map<String, ?> lease) {
     if (lease.get("marks") instanceof List<?> marks) {
-      marks.stream()
-          .map(String::valueOf)
-          .filter(each -> each.startsWith(Mark.SDK_PREFIX))
-          .forEach(all::add);
-      count = marks.size();
+      marks.forEach(each -> all.add(String.valueOf(each)));
     }
+    historyOrder =
+        matches(HISTORY).mapToLong(each -> Long.parseLong(each.group(1))).max().orElse(0);
+    matches(SKIPPED)
+        .forEach(each -> skips.merge(each.group(1), Integer.valueOf(each.group(2)), Math::max));
   }
 
-  void add(Mark type, String words) {
-    String mark = type.prefix + words;
-    if (all.add(mark) && ++count <= MAX_MARKS) {
+  private Stream<Matcher> matches(Pattern pattern) {
+    return all.stream().map(pattern::matcher).filter(Matcher::matches);
+  }
+
+  private void add(String mark) {
+    if (all.add(mark) && all.size() <= MAX_MARKS) {
       unsent.add(mark);
     }
   }
 
-  /** Returns the words after the name, for each mark that begins with the prefix. */
-  Stream<String[]> find(Mark type, String prefix) {
-    String start = type.prefix + prefix;
-    return all.subSet(start, start + '\u007f').stream()
-        .map(mark -> mark.substring(type.prefix.length()).split(" "));
+  void open(StepId wait) {
+    add(OPEN + wait.markId());
   }
 
-  /** Returns the distinct first words. */
-  List<String> subjects(Mark type) {
-    return all.isEmpty() ? List.of() : find(type, "").map(words -> words[0]).distinct().toList();
+  boolean isOpen(StepId wait) {
+    return !all.isEmpty() && all.contains(OPEN + wait.markId());
   }
 
-  /** Returns the last words of the marks about a subject. */
-  Stream<String> objects(Mark type, String subject) {
-    return find(type, subject).map(words -> words[words.length - 1]);
-  }
-
-  /** Returns whether there are none but those of {@code waitForAny}, which shows no concurrency. */
-  boolean isEmpty() {
-    return all.isEmpty()
-        || (all.first().startsWith(Mark.OPEN.prefix) && all.last().startsWith(Mark.OPEN.prefix));
-  }
-
-  LongStream numbers(Mark type, String prefix, int index) {
-    return find(type, prefix).mapToLong(words -> number(words, index)).filter(each -> each >= 0);
-  }
-
-  /** Returns -1 if the word is missing or isn't a number. */
-  static long number(String[] words, int index) {
-    try {
-      return index < words.length ? Long.parseLong(words[index]) : -1;
-    } catch (NumberFormatException e) {
-      return -1;
+  void addHistory(long order) {
+    if (order > historyOrder) {
+      add("j:history " + order);
     }
   }
 
-  boolean has(Mark type, String prefix) {
-    String start = type.prefix + prefix;
-    String next = all.ceiling(start);
-    return next != null && next.startsWith(start);
+  boolean isSkipped(StepId step) {
+    return !skips.isEmpty() && skips.getOrDefault(step.markId(), 0) % 2 == 1;
   }
 
-  boolean allowWakeUp() {
-    return count < MAX_MARKS_FOR_WAKE_UPS;
+  void setSkipped(StepId step, boolean isSkipped) {
+    if (isSkipped(step) != isSkipped) {
+      String id = step.markId();
+      add("j:skipped " + id + " " + skips.merge(id, 1, Integer::sum));
+    }
   }
 
   List<String> unsent() {

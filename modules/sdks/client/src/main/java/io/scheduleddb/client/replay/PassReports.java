@@ -1,118 +1,107 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.StepCall.Phase;
-import io.scheduleddb.client.replay.WorkerNotes.Note;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the steps, waits and marks of a pass, and records the responses. */
+/**
+ * Sends the steps, waits and marks of a pass, and records the responses. A request that fails for
+ * good fails the pass, and the methods that store a step then return false.
+ */
 final class PassReports {
-  /** Concurrent reports wait for one with more marks than this, instead of repeating them. */
-  private static final int MAX_REPEATED_MARKS = 16;
-
   private final PassState pass;
-  private final CaughtFailures caught;
-  private final Set<StepCall> announced = new HashSet<>();
 
-  /** Keeps a step from starting while another thread stores a failure that precedes it. */
-  private CompletableFuture<Boolean> failuresStored = CompletableFuture.completedFuture(true);
-
-  private boolean isSendingMarks;
-  private long checkAt = Long.MAX_VALUE;
-  private boolean isExpiryUnsent;
-
-  PassReports(PassState pass, CaughtFailures caught) {
+  PassReports(PassState pass) {
     this.pass = pass;
-    this.caught = caught;
   }
 
-  void store(@Nullable Note note) throws InterruptedException {
-    if (note == null) {
-      return;
-    }
-    Map<String, Object> report = note.id().fields("name");
+  boolean store(NewStep step) {
+    return store(step, List.of());
+  }
+
+  /** Stores a step that is never history, because later passes skip the work that calls it. */
+  boolean storeNested(NewStep step) {
+    return store(
+        step,
+        pass.locked(() -> {
+          pass.marks.setSkipped(step.id(), true);
+          return pass.marks.unsent();
+        }));
+  }
+
+  boolean storeDecision(NewStep step) {
+    return store(step, marks(true));
+  }
+
+  private boolean store(NewStep step, List<String> marks) {
+    Map<String, Object> report = step.id().fields("name");
     report.put("action", "step");
-    if (note.value() != null) {
-      report.put("result", note.value());
+    if (step.value() != null) {
+      report.put("result", step.value());
     }
-    if (note.kind().equals("failure")) {
+    if (step.isFailure()) {
       report.put("failure", true);
     }
-    send("the step " + note.id(), report, note);
-  }
-
-  /** Stores the failures that the supplier takes, after those that other threads have taken. */
-  void storeFailures(Supplier<List<Note>> taker) throws InterruptedException {
-    CompletableFuture<Boolean> own = new CompletableFuture<>();
-    CompletableFuture<Boolean> earlier;
-    List<Note> notes;
+    Map<String, ?> response = send("the step " + step.id(), report, marks);
+    if (response == null) {
+      return false;
+    }
+    Map<String, @Nullable Object> entry = new HashMap<>(response);
+    entry.putAll(step.id().fields("name"));
+    entry.put("kind", step.isFailure() ? "failure" : "step");
     synchronized (pass) {
-      notes = taker.get();
-      earlier = failuresStored;
-      failuresStored = notes.isEmpty() ? earlier : own;
+      pass.stored.add(new StepEntry(entry));
     }
-    try {
-      pass.timer.await(earlier::isDone);
-      for (Note note : notes) {
-        store(note);
+    return true;
+  }
+
+  /** Begins waits, learns which have ended, and returns when to ask again, or -1 for never. */
+  long beginWaits(List<Map<String, Object>> waits) {
+    Map<String, Object> report = new HashMap<>(Map.of("action", "wait", "waits", waits));
+    Map<String, ?> response = send("the check of the waits", report, marks(hasRealWait(waits)));
+    return response == null ? -1 : StepEntry.number(response, "check_after_ms", -1);
+  }
+
+  /** Returns the report that ends the lease. */
+  Map<String, Object> suspension(Ending.Suspend suspend) {
+    boolean isReal = hasRealWait(suspend.waits());
+    synchronized (pass) {
+      if (isReal && pass.hadConcurrency) {
+        // The steps of other branches can have been stored after the wait began.
+        pass.marks.addHistory(pass.stored.cursor());
       }
-    } finally {
-      own.complete(true);
     }
-  }
-
-  void flushMarks() throws InterruptedException {
-    if (!pass.locked(pass.marks::unsent).isEmpty()) {
-      sendWaits(List.of());
+    List<String> marks = marks(isReal);
+    Map<String, Object> report = new HashMap<>(Map.of("action", "suspend"));
+    if (!suspend.isOnlySnooze() || !marks.isEmpty()) {
+      report.put("waits", suspend.waits());
     }
+    if (suspend.delay() != null) {
+      report.put("delay", suspend.delay().toString());
+    }
+    if (!marks.isEmpty()) {
+      report.put("marks", marks);
+    }
+    return report;
   }
 
-  void sendExpiry() {
-    isExpiryUnsent = true;
+  private static boolean hasRealWait(List<Map<String, Object>> waits) {
+    return waits.stream()
+        .anyMatch(each -> !StepId.ofWait(each).name().endsWith(FailureRecords.BACKOFF));
   }
 
-  boolean isExpiryUnsent() {
-    return isExpiryUnsent;
-  }
-
-  /** Returns the request that begins new waits and asks for those that have ended, if it is due. */
-  @Nullable Runnable dueCheck() {
-    List<StepCall> waiting = pass.calls(Phase.WAITING);
-    List<Map<String, Object>> begun =
-        Suspension.of(waiting.stream().filter(announced::add).toList()).waits();
-    boolean isDue = !waiting.isEmpty() && pass.timer.millis() >= checkAt;
-    return isDue || isExpiryUnsent || !begun.isEmpty() ? () -> check(begun) : null;
-  }
-
-  private void check(List<Map<String, Object>> begun) {
-    try {
-      storeFailures(() -> begun.isEmpty() ? List.of() : caught.takeBefore(null));
-      long delay = StepEntry.number(sendWaits(begun), "check_after_ms", -1);
-      synchronized (pass) {
-        checkAt = delay < 0 ? Long.MAX_VALUE : pass.timer.millis() + delay;
-        isExpiryUnsent = false;
+  private List<String> marks(boolean makesHistory) {
+    synchronized (pass) {
+      if (makesHistory) {
+        pass.history.skipUnreached();
       }
-    } catch (InterruptedException | RuntimeException e) {
-      pass.fail(e);
+      return pass.marks.unsent();
     }
   }
 
-  private Map<String, ?> sendWaits(List<Map<String, Object>> waits) throws InterruptedException {
-    return send(
-        "the check of the waits", new HashMap<>(Map.of("action", "wait", "waits", waits)), null);
-  }
-
-  private Map<String, ?> send(String subject, Map<String, Object> report, @Nullable Note note)
-      throws InterruptedException {
-    List<String> marks = new ArrayList<>();
-    pass.timer.await(() -> pass.locked(() -> takeMarks(marks)));
+  private @Nullable Map<String, ?> send(
+      String subject, Map<String, Object> report, List<String> marks) {
     if (!marks.isEmpty()) {
       report.put("marks", marks);
     }
@@ -120,38 +109,17 @@ final class PassReports {
     Map<String, ?> response;
     try {
       response = pass.host.send(subject, report);
-      synchronized (pass) {
-        pass.marks.acknowledge(marks);
-      }
     } catch (InterruptedException | RuntimeException e) {
       pass.fail(e);
-      throw e;
-    } finally {
-      synchronized (pass) {
-        isSendingMarks &= marks.size() <= MAX_REPEATED_MARKS;
-      }
-    }
-    List<StepEntry> ended = new ArrayList<>(StepEntry.listedIn(response));
-    if (note != null) {
-      Map<String, @Nullable Object> own = new HashMap<>(response);
-      own.putAll(Map.of("name", note.id().name(), "use", note.id().use(), "kind", note.kind()));
-      ended.add(new StepEntry(own));
+      return null;
     }
     synchronized (pass) {
-      ended.forEach(pass.stored::add);
+      pass.marks.acknowledge(marks);
+      StepEntry.listedIn(response).forEach(pass.stored::add);
       if (response.get("budget_reset") instanceof Boolean isReset && isReset) {
         pass.host.budgetWasReset();
       }
     }
     return response;
-  }
-
-  private boolean takeMarks(List<String> marks) {
-    if (isSendingMarks) {
-      return false;
-    }
-    marks.addAll(pass.marks.unsent());
-    isSendingMarks = marks.size() > MAX_REPEATED_MARKS;
-    return true;
   }
 }

@@ -1,116 +1,111 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.StepCall.Phase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of a pass, and how it has ended. A handler can catch anything, so a suspension or a
- * misuse is recorded here before it is thrown. From then on, no step starts, and the record decides
- * the outcome.
+ * The branches of a pass, and how it has ended. A handler can catch anything, so an ending is
+ * recorded here before it is thrown.
  */
 final class PassState {
+  private static final Duration LONGEST_MARGIN = Duration.ofSeconds(5);
+
   final PassHost host;
-  final HandlerThreads threads;
-  final PassTimer timer;
   final StoredSteps stored;
   final PassMarks marks;
-  final OpenEvents openEvents;
+  final History history;
+  final Branch root = new Branch(null, new Object());
 
-  /** The calls that haven't returned. */
-  final Set<StepCall> calls = new LinkedHashSet<>();
+  /** The running branches of {@code all}, in the order in which they have started. */
+  final Map<Thread, Branch> forked = new LinkedHashMap<>();
 
-  /** The first try of each call. */
-  final Map<StepId, StepCall> made = new LinkedHashMap<>();
+  /** The branches that have thrown while their call of {@code all} waits for others. */
+  final List<Branch> failedBranches = new ArrayList<>();
 
-  /** The number of calls so far. */
-  int serial;
+  private final HandlerThreads threads;
 
-  private @Nullable CallHistory history;
+  @Nullable Ending ending;
+  boolean hadConcurrency;
 
-  /** The highest order among the results that have been delivered. */
-  long received;
+  /** The number of steps and groups that this pass has started. */
+  int started;
 
-  /** Whether the handler has started a thread, or has made a call on another one. */
-  boolean hasBranches;
+  /** When a branch last began, ended or changed its state, as a {@link System#nanoTime}. */
+  long activeAt = System.nanoTime();
 
-  /** Whether a race may have been decided in a way that the open calls don't show. */
-  boolean hasDecided;
-
-  /** Whether the handler has ended, and the pass waits for its running steps. */
-  boolean isSettling;
-
-  /** The name of the step whose failure has caused this retry. */
-  private final @Nullable Object failedStep;
-
-  boolean hasReachedFailedStep;
-
-  @Nullable Suspension suspension;
-  @Nullable Throwable failure;
-
-  PassState(Map<String, ?> lease, PassHost host, HandlerThreads threads, PassTimer timer) {
-    this.threads = threads;
+  PassState(Map<String, ?> lease, PassHost host, HandlerThreads threads, Set<StepId> proven) {
     this.host = host;
-    this.timer = timer;
+    this.threads = threads;
     stored = new StoredSteps(lease);
     marks = new PassMarks(lease);
-    openEvents = new OpenEvents(this, lease);
-    failedStep = lease.get("failed_step");
-  }
-
-  /** Returns whether neither this pass nor an earlier one has shown any concurrency. */
-  boolean isSequential() {
-    return !hasBranches && marks.isEmpty();
-  }
-
-  /** Reads the history on its first use, so that a sequential handler doesn't pay for it. */
-  CallHistory history() {
-    if (history == null) {
-      history = new CallHistory(stored, marks);
-      made.values().forEach(history::claim);
-    }
-    return history;
-  }
-
-  Rank rank(StepCall call) {
-    return stored.rank(call.id).after(call.since);
-  }
-
-  boolean isFailedStep(StepId id) {
-    return id.name().replace('\n', ' ').equals(failedStep);
+    history = new History(stored, marks, proven);
   }
 
   synchronized <T extends @Nullable Object> T locked(Supplier<T> action) {
     return action.get();
   }
 
-  List<StepCall> calls(Phase phase) {
-    return calls.stream().filter(call -> call.phase == phase).toList();
+  /** Returns the branch of the current thread, or null if it has none. */
+  @Nullable Branch current() {
+    Thread thread = Thread.currentThread();
+    return threads.contains(thread) ? root : forked.get(thread);
   }
 
-  boolean isOpen() {
-    return failure == null && suspension == null && !isSettling;
+  List<Branch> branches() {
+    return Stream.concat(Stream.of(root), forked.values().stream()).toList();
+  }
+
+  void noteActivity() {
+    activeAt = System.nanoTime();
+    if (root.isParked()) {
+      root.unpark();
+    }
+  }
+
+  /** Unwinds all blocked calls. */
+  void end(Ending reason) {
+    ending = reason;
+    for (Branch branch : branches()) {
+      if (branch.blocker != null) {
+        branch.blocker = null;
+        branch.isUnwound = true;
+        branch.unpark();
+      }
+    }
+  }
+
+  /** Returns the error that unwinds a branch. */
+  synchronized Error unwind(Branch branch) {
+    branch.isUnwound = true;
+    return host.newSuspension();
   }
 
   synchronized <T extends Throwable> T fail(T error) {
-    failure = Objects.requireNonNullElse(failure, error);
-    wakeAll();
+    if (!(ending instanceof Ending.Fail)) {
+      end(new Ending.Fail(error));
+    }
     return error;
   }
 
+  /** Fails the execution for a misuse. */
   RuntimeException reject(String format, Object... arguments) {
     return fail(host.newFailure(format.formatted(arguments), true));
   }
 
-  void wakeAll() {
-    calls.stream()
-        .filter(call -> call.phase != Phase.ACTIVE)
-        .forEach(call -> timer.unpark(call.thread));
+  /** Returns how long before the work timeout a pass ends, so that its reports arrive in time. */
+  Duration margin() {
+    return Collections.min(List.of(LONGEST_MARGIN, host.workTimeout().dividedBy(4)));
+  }
+
+  Duration timeUntilMargin() {
+    return host.workTimeout().minus(margin()).minus(host.elapsed());
   }
 }

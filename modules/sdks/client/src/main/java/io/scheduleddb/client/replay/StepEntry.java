@@ -28,11 +28,6 @@ record StepEntry(Map<?, ?> json) {
     return Boolean.TRUE.equals(json.get(flag));
   }
 
-  /** Returns whether a pass has waited for it, which excludes an event that was sent early. */
-  boolean isWait() {
-    return json.get("until") != null || is("children");
-  }
-
   /** Returns the fields of a failure or a note. */
   Map<?, ?> details() {
     return json.get("result") instanceof Map<?, ?> value ? value : Map.of();

@@ -1,38 +1,55 @@
 package io.scheduleddb.client.replay;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Numbers the uses of each step name in one pass, and rejects calls that can't be stored. */
+/** Numbers the uses of each name in one pass, and rejects calls that can't be stored. */
 final class StepNames {
-  private static final int MAX_NAME_LENGTH = 128;
+  static final int MAX_NAME_LENGTH = 128;
 
   private final PassState pass;
-  private final Map<String, Integer> finishedUses = new HashMap<>();
+  private final Map<String, ?> lease;
+  private final Map<String, Uses> byName = new HashMap<>();
 
-  /** A retry keeps its idempotency key, so keys count only the uses that have succeeded. */
-  private final Map<String, Integer> successes = new HashMap<>();
+  private static final class Uses {
+    /** The highest use that has ended. */
+    int finished;
 
-  private final Set<String> pending = new HashSet<>();
+    /** The stored values, which include failed tries. */
+    int values;
 
-  /** Later passes skip the steps inside a stored step, so they would count differently. */
-  private final Set<String> usedInsideSteps = new HashSet<>();
+    /** The final failures of plain steps since the last value. */
+    int failures;
 
-  /** The names whose idempotency key was read after their latest use. */
-  private final Set<String> keysReadOutside = new HashSet<>();
+    /** The text for the idempotency key of the running use, or else of the latest. */
+    @Nullable String keyText;
 
-  StepNames(PassState pass) {
+    /** The key of the first try, which replaces it. */
+    @Nullable String sharedKey;
+
+    @Nullable Branch branch;
+    boolean isPending;
+
+    /** Later passes skip the steps inside a stored step, so they would count differently. */
+    boolean wasInsideStep;
+
+    boolean wasKeyReadAfterUse;
+  }
+
+  StepNames(PassState pass, Map<String, ?> lease) {
     this.pass = pass;
+    this.lease = lease;
   }
 
-  void checkLength(String subject, String name) {
-    checkLength(subject, name, "");
+  /** Returns a text that differs between executions, and after a restart. */
+  static String identity(Map<String, ?> lease) {
+    return lease.get("execution_id") + "\n" + StepEntry.number(lease, "restarts", 0);
   }
 
-  /** Leaves room for a suffix, with which the name of a related wait ends. */
+  /** Leaves room for a suffix, with which the name of a related step ends. */
   void checkLength(String subject, String name, String suffix) {
     int limit = MAX_NAME_LENGTH - suffix.length();
     if (name.isEmpty() || name.length() > limit) {
@@ -41,65 +58,68 @@ final class StepNames {
     }
   }
 
+  private Uses usesOf(String name) {
+    return byName.computeIfAbsent(name, _ -> new Uses());
+  }
+
+  boolean hasCalls() {
+    return !byName.isEmpty();
+  }
+
+  boolean isPending(String name) {
+    return byName.containsKey(name) && usesOf(name).isPending;
+  }
+
   StepId next(String name) {
-    StepId id = new StepId(name, finishedUses.getOrDefault(name, 0) + 1);
-    while (pass.stored.notes.isRetried(id)) {
+    StepId id = new StepId(name, byName.containsKey(name) ? usesOf(name).finished + 1 : 1);
+    while (pass.stored.notes.isRevoked(id)) {
       id = id.plus(1);
     }
     return id;
   }
 
   /** Begins a use, and fails the pass if a later one could number it differently. */
-  void begin(StepCall call, boolean isInsideStep) {
-    String name = call.id.name();
-    checkLength("the step name", name);
-    if (!pending.add(name)) {
-      boolean isRaced = call.kind.equals("event") || call.kind.equals("sleep");
-      throw usedTwice(
-          name,
-          "concurrently, or after it lost a race; add an ID to the name"
-              + (isRaced
-                  ? ", or race events and a deadline with waitForAny, which can be repeated"
-                  : ""));
-    }
-    if (isInsideStep) {
-      usedInsideSteps.add(name);
-    }
-    if (call.id.use() > 1 && call.kind.equals("event")) {
-      StepEntry before = pass.stored.get(call.id.plus(-1));
-      if (before == null || !before.is("event") || !before.has("timed_out")) {
-        throw usedTwice(name, "but an event has one value; use a new name, such as \"reply-2\"");
-      }
-    }
-    if (successes.containsKey(name) && usedInsideSteps.contains(name)) {
+  StepId begin(Branch branch, String name, String kind) {
+    checkLength("the step name", name, "");
+    Uses uses = usesOf(name);
+    uses.wasInsideStep |= !branch.steps.isEmpty();
+    if (uses.branch != null && uses.branch.overlaps(branch)) {
+      throw usedTwice(name, "in concurrent branches; add an ID to the name");
+    } else if (uses.isPending || (uses.wasInsideStep && uses.values + uses.failures > 0)) {
       throw usedTwice(name, "at least once inside another step; add an ID to the name");
-    }
-    if (keysReadOutside.contains(name)) {
+    } else if (uses.wasKeyReadAfterUse) {
       throw usedTwice(
           name,
           "and its idempotency key was read between the uses; call idempotencyKey inside the step, where each use has its own");
     }
-    admit(call, pass.stored);
+    StepId id = next(name);
+    admit(id, kind);
+    uses.branch = branch;
+    uses.isPending = true;
+    // Release 1.5 counts only values, so a failure must not shift the keys after the next one.
+    uses.keyText =
+        name
+            + (uses.values == 0 ? "" : "\0" + (uses.values + 1))
+            + (uses.failures == 0 ? "" : "\0failed " + uses.failures);
+    return id;
   }
 
-  private void admit(StepCall call, StoredSteps stored) {
-    StepEntry before = stored.get(call.id);
-    if (before != null && before.is("event") && call.isStep()) {
+  void admit(StepId id, String kind) {
+    StoredSteps stored = pass.stored;
+    StepEntry before = stored.get(id);
+    boolean isStep = kind.equals("step");
+    if (before != null && before.is("event") && isStep) {
       throw pass.reject(
           "the step %s has the name of the event \"%s\"; rename the step, and redeliver",
-          call.id, call.id.name());
-    }
-    if (before != null
-        && !before.is(call.storedKind())
-        && !(call.isStep() && before.is("failure"))) {
+          id, id.name());
+    } else if (before != null && !before.is(kind) && !(isStep && before.is("failure"))) {
       throw pass.reject(
           "the step %s was stored with the kind %s, but is now used with the kind %s; choose another name",
-          call.id, String.valueOf(before.json().get("kind")), call.storedKind());
-    }
-    if (stored.named.add(call.id) && stored.named.size() > StoredSteps.MAX_STEPS) {
+          id, String.valueOf(before.json().get("kind")), kind);
+    } else if (stored.named.add(id) && stored.named.size() > StoredSteps.MAX_STEPS) {
       throw pass.reject(
           "the step %s exceeds the limit of %d steps; use children for more work",
-          call.id, StoredSteps.MAX_STEPS);
+          id, StoredSteps.MAX_STEPS);
     }
   }
 
@@ -107,43 +127,69 @@ final class StepNames {
     return pass.reject("the step name \"%s\" is used twice, %s", name, advice);
   }
 
-  /** Records a success, and that of the steps inside it, which a replay skips. */
-  void succeed(StepCall call) {
-    successes.merge(call.id.name(), 1, Integer::sum);
-    finish(call.id);
-    for (String name : pass.stored.notes.inside.getOrDefault(call.id.name(), List.of())) {
-      if (call.inside.add(name)) {
-        usedInsideSteps.add(name);
-        successes.putIfAbsent(name, 1);
+  /** Ends a call. Unless its use has ended, the next call gets the same one. */
+  void release(StepId id) {
+    synchronized (pass) {
+      usesOf(id.name()).isPending = false;
+    }
+  }
+
+  /** Ends a use with its result, and with the steps inside it, which a replay skips. */
+  void succeed(Branch branch, StepId id) {
+    synchronized (pass) {
+      finish(id, true);
+      branch.isHandlingFailure &= !branch.steps.isEmpty();
+      List<String> inside = pass.stored.notes.inside.getOrDefault(id.name(), List.of());
+      for (String name : inside) {
+        Uses uses = usesOf(name);
+        uses.wasInsideStep = true;
+        uses.values = Math.max(1, uses.values);
+      }
+      for (RunningStep outer : branch.steps) {
+        outer.inside.add(id.name());
+        outer.inside.addAll(inside);
       }
     }
-    for (StepCall outer : pass.calls) {
-      if (outer.encloses(call) && outer.isWorking.get()) {
-        outer.inside.add(call.id.name());
-        outer.inside.addAll(call.inside);
-      }
+  }
+
+  /**
+   * Ends a use with a failure.
+   *
+   * @param key the key of a failed try, or null for a plain step
+   */
+  void fail(StepId id, @Nullable String key) {
+    synchronized (pass) {
+      finish(id, key != null);
+      shareKey(id, key);
     }
   }
 
-  /** Ends a use, so that the next one has a higher number. */
-  void finish(StepId id) {
-    pending.remove(id.name());
-    finishedUses.put(id.name(), id.use());
+  private void finish(StepId id, boolean hasValue) {
+    Uses uses = usesOf(id.name());
+    uses.finished = id.use();
+    uses.values += hasValue ? 1 : 0;
+    uses.failures = hasValue ? 0 : uses.failures + 1;
   }
 
-  /** Ends a try, so that the next one has the same number. */
-  void allowRetry(StepId id) {
-    pending.remove(id.name());
-  }
-
-  /** Returns the text for the idempotency key of the running use, or else of the latest. */
-  String keyText(String name) {
-    int use = successes.getOrDefault(name, 0);
-    if (use == 0 || pending.contains(name)) {
-      use++;
-    } else {
-      keysReadOutside.add(name);
+  /** Gives a use the key of an earlier try, or with null its own. */
+  void shareKey(StepId id, @Nullable String key) {
+    synchronized (pass) {
+      usesOf(id.name()).sharedKey = key;
     }
-    return use == 1 ? name : name + '\0' + use;
+  }
+
+  /** Returns the idempotency key of the running use, or else of the latest. */
+  String key(String name) {
+    synchronized (pass) {
+      Uses uses = byName.getOrDefault(name, new Uses());
+      uses.wasKeyReadAfterUse |= !uses.isPending && uses.values + uses.failures > 0;
+      return uses.sharedKey == null
+          ? key(lease, Objects.requireNonNullElse(uses.keyText, name))
+          : uses.sharedKey;
+    }
+  }
+
+  static String key(Map<String, ?> lease, String text) {
+    return StepId.digest(identity(lease) + "\n" + text, 16);
   }
 }

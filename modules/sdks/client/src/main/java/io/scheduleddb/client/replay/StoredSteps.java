@@ -5,55 +5,60 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the server has stored for an execution, and in which order. */
 final class StoredSteps {
   static final int MAX_STEPS = 1000;
 
-  final long attempt;
-
-  /** The attempt with which the retry budget began, as it does after a redelivery. */
-  final long firstAttempt;
-
+  /** The steps of the lease, in the order of their creation. */
   final List<StepEntry> leased;
+
   final WorkerNotes notes;
+
+  /** A step with the copy of a caught exception that still applies, or null. */
+  final @Nullable StepId caughtError;
 
   /** The steps that are in the lease or have been called. */
   final Set<StepId> named = new HashSet<>();
 
+  /** The name of the step whose failure has caused this retry. */
+  private final @Nullable Object failedStep;
+
   private final Map<StepId, StepEntry> entries = new HashMap<>();
-  private final Map<StepId, Rank> ranks = new HashMap<>();
+  private final Map<StepId, Long> orders = new HashMap<>();
   private final Set<Long> ordersAfterCursor = new HashSet<>();
   private long cursor;
 
   StoredSteps(Map<String, ?> lease) {
     leased = StepEntry.listedIn(lease);
-    attempt = StepEntry.number(lease, "attempt", 1);
+    failedStep = lease.get("failed_step");
     cursor = StepEntry.number(lease, "last_order", leased.size());
-    firstAttempt = attempt - StepEntry.number(lease, "failures", 0);
-    notes = new WorkerNotes(firstAttempt);
+    notes =
+        new WorkerNotes(
+            StepEntry.number(lease, "attempt", 1) - StepEntry.number(lease, "failures", 0));
     for (StepEntry entry : leased) {
       named.add(entry.id());
       entries.put(entry.id(), entry);
       if (entry.has("done")) {
-        finish(entry, StepEntry.number(entry.json(), "order", named.size()));
+        orders.put(entry.id(), StepEntry.number(entry.json(), "order", named.size()));
+        notes.read(entry);
       }
     }
+    caughtError =
+        leased.stream()
+            .filter(FailureRecords::isCaughtError)
+            .map(StepEntry::id)
+            .filter(id -> !WorkerNotes.isNote(id) && !notes.isRevoked(id))
+            .findFirst()
+            .orElse(null);
   }
 
-  private void finish(StepEntry entry, long order) {
-    long after = entry.is("failure") ? StepEntry.number(entry.details(), "after", -1) : -1;
-    ranks.put(entry.id(), after < 0 ? new Rank(order, 0) : new Rank(after, order));
-    notes.read(entry);
-  }
-
-  /** Adds a step that has ended during this lease, and returns false if it was known. */
-  boolean add(StepEntry entry) {
+  /** Adds a step that has ended during this lease, unless it is known. */
+  void add(StepEntry entry) {
     if (isDone(entry.id())) {
-      return false;
+      return;
     }
     long order = StepEntry.number(entry.json(), "order", cursor + 1);
     ordersAfterCursor.add(order);
@@ -61,8 +66,8 @@ final class StoredSteps {
       cursor++;
     }
     entries.put(entry.id(), entry);
-    finish(entry, order);
-    return true;
+    orders.put(entry.id(), order);
+    notes.read(entry);
   }
 
   /** Returns the order up to which all results are known. */
@@ -74,38 +79,34 @@ final class StoredSteps {
     return entries.get(id);
   }
 
-  Rank rank(StepId id) {
-    return ranks.getOrDefault(id, Rank.UNFINISHED);
+  /** Returns the place of a step in the order of finishing, or the highest number if it is open. */
+  long order(StepId id) {
+    return orders.getOrDefault(id, Long.MAX_VALUE);
   }
 
   boolean isDone(StepId id) {
-    return ranks.containsKey(id);
+    return orders.containsKey(id);
   }
 
-  boolean isFailure(StepId id) {
-    return entries.containsKey(id) && entries.get(id).is("failure");
+  boolean isSealed(StepId group) {
+    return Stream.ofNullable(get(group)).anyMatch(each -> each.has("sealed"));
   }
 
-  /** Returns whether the worker may store steps that the handler could do without. */
-  boolean hasRoom() {
-    return named.size() < MAX_STEPS - WorkerNotes.MAX_NOTES;
+  boolean isFailedStep(StepId id) {
+    return id.name().replace('\n', ' ').equals(failedStep);
   }
 
-  boolean hasRoomForFailure() {
-    return hasRoom()
-        && entries.keySet().stream().filter(this::isFailure).count() < WorkerNotes.MAX_NOTES;
+  /** Returns whether an earlier pass has stored a step or a wait. An early event is neither. */
+  boolean hasProgress() {
+    return leased.stream()
+        .filter(each -> !each.id().name().endsWith(History.CHANGED))
+        .anyMatch(each -> !each.is("event") || each.json().get("until") != null);
   }
 
-  boolean precedesWait(StepId id) {
-    return leased.stream().dropWhile(each -> !each.id().equals(id)).anyMatch(StepEntry::isWait);
-  }
-
-  /** Returns the lowest unused order. A redelivery leaves a gap where it has reopened a group. */
-  long firstGap() {
-    Set<Long> used =
-        leased.stream()
-            .map(each -> StepEntry.number(each.json(), "order", 0))
-            .collect(Collectors.toSet());
-    return LongStream.iterate(1, used::contains, order -> order + 1).count() + 1;
+  /** Returns the note of the steps inside another, or null if there are none or room is short. */
+  @Nullable NewStep noteOfNesting(RunningStep outer) {
+    return outer.inside.isEmpty() || named.size() >= MAX_STEPS - WorkerNotes.MAX_NOTES
+        ? null
+        : notes.ofNesting(outer.id.name(), outer.inside);
   }
 }

@@ -18,18 +18,20 @@ final class WorkerNotes {
   static final int MAX_NOTES = 100;
 
   private static final String NESTED = "(nested steps)";
+
+  /** In these notes, release 1.5 revokes caught exceptions. */
   private static final String RETRIED = "(retried steps)";
 
   /** The names of the steps that have succeeded inside each outer step. */
   final Map<String, List<String>> inside = new HashMap<>();
 
-  private final Map<String, Integer> lowestUses = new HashMap<>();
-  private final Set<StepId> retried = new HashSet<>();
+  private final Set<String> nested = new HashSet<>();
+  private final Set<StepId> revoked = new HashSet<>();
 
+  /** The attempt with which the retry budget began, as it does after a redelivery. */
   private final long firstAttempt;
 
-  /** A step to store. */
-  record Note(StepId id, String kind, @Nullable Object value) {}
+  private int lowestUse = StoredSteps.MAX_STEPS + 1;
 
   WorkerNotes(long firstAttempt) {
     this.firstAttempt = firstAttempt;
@@ -46,48 +48,35 @@ final class WorkerNotes {
       return;
     }
     Map<?, ?> value = entry.details();
-    lowestUses.merge(entry.id().name(), entry.id().use(), Math::min);
-    if (value.get("step") instanceof String outer && value.get("inside") instanceof List<?> names) {
-      inside.put(outer, names.stream().map(String::valueOf).toList());
+    if (value.get("step") instanceof String outer && value.get("inside") instanceof List<?> list) {
+      List<String> names = list.stream().map(String::valueOf).toList();
+      lowestUse = Math.min(lowestUse, entry.id().use());
+      inside.put(outer, names);
+      nested.addAll(names);
     }
-    boolean isFinal = value.containsKey("final");
+    // A final note applies only from the next redelivery.
     if (value.get("retried") instanceof List<?> ids
-        && (!isFinal || StepEntry.number(entry.json(), "attempt", firstAttempt) < firstAttempt)) {
-      ids.forEach(id -> retried.add(new StepEntry((Map<?, ?>) id).id()));
+        && (!value.containsKey("final")
+            || StepEntry.number(entry.json(), "attempt", firstAttempt) < firstAttempt)) {
+      ids.forEach(id -> revoked.add(new StepEntry((Map<?, ?>) id).id()));
     }
   }
 
   /** Returns the note of the steps that have succeeded inside another, or null without room. */
-  @Nullable Note ofNesting(String outer, Collection<String> names) {
-    return lowestUse(NESTED) <= StoredSteps.MAX_STEPS + 1 - MAX_NOTES
+  @Nullable NewStep ofNesting(String outer, Collection<String> names) {
+    return lowestUse <= StoredSteps.MAX_STEPS + 1 - MAX_NOTES
         ? null
-        : new Note(next(NESTED), "step", Map.of("step", outer, "inside", List.copyOf(names)));
-  }
-
-  /**
-   * Returns the note that revokes stored failures. It is a failure, because it is no progress.
-   *
-   * @param isFinal limits it to a redelivery, because the worker may crash before its report
-   */
-  Note ofRetry(Collection<StepId> ids, boolean isFinal) {
-    Map<String, Object> value = new HashMap<>(isFinal ? Map.of("final", true) : Map.of());
-    value.putAll(Map.of("name", "Retry", "message", "these failed steps run again"));
-    value.put(
-        "retried", ids.stream().map(id -> Map.of("name", id.name(), "use", id.use())).toList());
-    return new Note(next(RETRIED), "failure", value);
-  }
-
-  private int lowestUse(String name) {
-    return lowestUses.getOrDefault(name, StoredSteps.MAX_STEPS + 1);
-  }
-
-  private StepId next(String name) {
-    lowestUses.put(name, lowestUse(name) - 1);
-    return new StepId(name, lowestUse(name));
+        : new NewStep(
+            new StepId(NESTED, --lowestUse), Map.of("step", outer, "inside", List.copyOf(names)));
   }
 
   /** Returns whether a stored failure no longer applies, so that its step runs as the next use. */
-  boolean isRetried(StepId id) {
-    return retried.contains(id);
+  boolean isRevoked(StepId id) {
+    return revoked.contains(id);
+  }
+
+  /** Returns whether a step is a note, or a note says that no pass has to reach it. */
+  boolean covers(StepId id) {
+    return isNote(id) || revoked.contains(id) || nested.contains(id.name());
   }
 }

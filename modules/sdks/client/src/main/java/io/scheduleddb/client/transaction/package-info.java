@@ -1,2 +1,2 @@
-/** What the client and the starter's transactions tell each other. Not public API. */
+/** What the client and the starter share about transactions and threads. Not public API. */
 package io.scheduleddb.client.transaction;

@@ -1,254 +1,243 @@
 package io.scheduleddb.client.replay;
 
-import static io.scheduleddb.client.replay.SimulatedJob.HOUR;
-
-import io.scheduleddb.client.replay.SimulatedJob.Code;
+import io.scheduleddb.client.replay.ModelExecution.Action;
+import io.scheduleddb.client.replay.ModelExecution.Job;
+import io.scheduleddb.client.replay.ModelHost.StepFailed;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
-/**
- * A handler that a seed builds from steps, waits and combinators, with reads of up to 10 seconds
- * around every call. Each value reaches the name of a later step, so that another path shows.
- */
-final class RandomHandler {
-  /** Begins the names of the steps that only one version of the code has. */
-  static final String OPTIONAL = "optional ";
+/** A generated handler, with the effects that one uninterrupted run would have. */
+final class RandomHandler implements ModelExecution.Handler {
+  private static final Duration NEVER = Duration.ofDays(300);
 
-  final Set<String> earlyEvents = new TreeSet<>();
-  final Map<String, Long> eventDelays = new HashMap<>();
-  final Code code;
-  boolean removesSteps;
-  BooleanSupplier isDeployed = () -> false;
+  /** The idempotency keys of each effect. A service applies it once per key. */
+  final Map<String, Set<String>> keys = new ConcurrentHashMap<>();
+
+  final Set<String> expectedEffects = new TreeSet<>();
+  final boolean isExpectedToFail;
+
+  /** The names of the plain steps that a deployment can change. */
+  final List<String> changeable = new ArrayList<>();
+
+  /** Replaces the names of steps. The first of several has the effect. */
+  final Map<String, List<String>> deployed = new ConcurrentHashMap<>();
 
   private final Random random;
-  private final boolean hasVersions;
-  private final boolean hasOutages;
-  private final boolean isPooled;
-  private int names;
+  private final ModelServer server;
+  private final boolean hasLimiters;
+  private final Part body;
+  private int count;
 
-  RandomHandler(Random random, boolean hasVersions, boolean hasOutages) {
+  /** Code, with its effects and whether it then throws a step's failure. */
+  private record Part(ModelExecution.Handler code, List<String> effects, boolean fails) {
+    Part then(Part next) {
+      ModelExecution.Handler both =
+          job -> {
+            code.handle(job);
+            next.code.handle(job);
+          };
+      return fails ? this : new Part(both, with(next), next.fails);
+    }
+
+    List<String> with(Part other) {
+      return Stream.concat(effects.stream(), other.effects.stream()).toList();
+    }
+  }
+
+  RandomHandler(Random random, ModelServer server, boolean hasLimiters) {
     this.random = random;
-    isPooled = random.nextBoolean();
-    this.hasVersions = hasVersions;
-    this.hasOutages = hasOutages;
-    Code body = sequence(2, 1 + random.nextInt(3));
-    Code start = random.nextInt(4) == 0 ? limited() : _ -> "";
-    Code whole = then(then(start, body), job -> job.sleep("follow-up", 200 * HOUR));
-    code = random.nextInt(4) == 0 ? withIdleThread(whole) : whole;
+    this.server = server;
+    this.hasLimiters = hasLimiters;
+    body = sequence(2).then(sequence(2)).then(shrinkingList());
+    expectedEffects.addAll(body.effects);
+    isExpectedToFail = body.fails;
   }
 
-  /** Returns branches that read, and then hold a permit during a step and a sleep. */
-  private Code limited() {
-    int width = 1 + random.nextInt(2);
-    Code read = read();
-    return job -> {
-      SimulatedLimiter limiter = new SimulatedLimiter(job.threads(), width);
-      Code[] branches = new Code[3];
-      Arrays.setAll(
-          branches,
-          i ->
-              then(
-                  read,
-                  _ -> limiter.run(() -> job.step("item " + i) + job.sleep("pause " + i, HOUR))));
-      job.threads().allOf(job.fork(isPooled, branches));
-      return "";
+  @Override
+  public void handle(Job job) throws Exception {
+    body.code.handle(job);
+  }
+
+  private Part sequence(int depth) {
+    Part part = part(depth);
+    return random.nextBoolean() ? part.then(sequence(depth)) : part;
+  }
+
+  private Part part(int depth) {
+    String name = "s" + count++;
+    return switch (random.nextInt(depth == 0 ? 10 : 15)) {
+      case 0, 1, 2 -> step(name);
+      case 3 -> tries(name);
+      case 4, 5 -> {
+        Duration delay = Duration.ofMinutes(random.nextInt(90));
+        yield new Part(job -> job.sleep(name, delay), List.of(), false);
+      }
+      case 6 -> new Part(_ -> LockSupport.parkNanos(300_000), List.of(), false);
+      case 7 -> eventLoop(name);
+      case 8 -> nested(name);
+      case 9 ->
+          random.nextBoolean()
+              ? step(name)
+              : new Part(job -> job.step(name, ModelFixture::decline), List.of(), true);
+      case 10 -> tryCatch(sequence(depth - 1), sequence(depth - 1));
+      case 11 -> tryFinally(sequence(depth - 1), sequence(depth - 1));
+      default ->
+          all(Stream.generate(() -> sequence(depth - 1)).limit(random.nextInt(2, 4)).toList());
     };
   }
 
-  /** Adds a thread that runs a step, and then blocks as the consumer of a queue does. */
-  private Code withIdleThread(Code body) {
-    return job -> {
-      CompletableFuture<String> stop = new CompletableFuture<>();
-      job.fork(isPooled, _ -> job.step("subscribe") + job.threads().get(stop));
+  private void apply(Job job, String step, String effect, AtomicInteger failures)
+      throws IOException {
+    if (failures.getAndDecrement() > 0) {
+      throw new IOException("503");
+    }
+    keys.computeIfAbsent(effect, _ -> ConcurrentHashMap.newKeySet()).add(job.pass.key(step));
+  }
+
+  private AtomicInteger failures() {
+    return new AtomicInteger(random.nextInt(-3, 3));
+  }
+
+  private Part step(String name) {
+    AtomicInteger failures = failures();
+    changeable.add(name);
+    return new Part(
+        job -> {
+          List<String> names = deployed.getOrDefault(name, List.of(name));
+          for (String each : names.reversed()) {
+            job.step(
+                each,
+                () -> apply(job, each, each.equals(names.getFirst()) ? name : each, failures));
+          }
+        },
+        List.of(name),
+        false);
+  }
+
+  private Part tries(String name) {
+    boolean fails = random.nextInt(4) == 0;
+    AtomicInteger failures = fails ? new AtomicInteger(Integer.MAX_VALUE) : failures();
+    return new Part(
+        job -> job.tryStep(name, 3, () -> apply(job, name, name, failures)),
+        fails ? List.of() : List.of(name),
+        fails);
+  }
+
+  private Part nested(String name) {
+    String inner = name + " inner";
+    AtomicInteger innerFailures = failures();
+    AtomicInteger failures = failures();
+    return new Part(
+        job ->
+            job.step(
+                name,
+                () -> {
+                  job.step(inner, () -> apply(job, inner, inner, innerFailures));
+                  apply(job, name, name, failures);
+                }),
+        List.of(name, inner),
+        false);
+  }
+
+  private Part eventLoop(String name) {
+    String event = name + " paid";
+    List<Boolean> usesAny =
+        List.of(random.nextBoolean(), random.nextBoolean(), random.nextBoolean());
+    List<String> effects = new ArrayList<>();
+    for (int round = 0, minutes = 0; round < usesAny.size(); round++) {
+      minutes += random.nextInt(60);
+      server.send(Duration.ofMinutes(minutes), event, "payment " + round);
+      effects.add(name + " round " + round + " payment " + round);
+    }
+    AtomicInteger failures = failures();
+    return new Part(
+        job -> {
+          for (int round = 0; round < usesAny.size(); round++) {
+            Object value =
+                usesAny.get(round)
+                    ? job.any(name, NEVER, event, name + " voided")
+                    : job.event(event, NEVER);
+            String effect = name + " round " + round + " " + value;
+            job.step(name, () -> apply(job, name, effect, failures));
+          }
+        },
+        effects,
+        false);
+  }
+
+  private Part shrinkingList() {
+    Map<String, AtomicInteger> rows = new TreeMap<>();
+    List.of("row 1", "row 2", "row 3").forEach(row -> rows.put(row, failures()));
+    return new Part(
+        job -> {
+          for (String row : rows.keySet()) {
+            if (!keys.containsKey(row)) {
+              job.step(row, () -> apply(job, row, row, rows.get(row)));
+            }
+          }
+        },
+        List.copyOf(rows.keySet()),
+        false);
+  }
+
+  private static Part tryCatch(Part tried, Part fallback) {
+    return new Part(
+        job -> {
+          try {
+            tried.code.handle(job);
+          } catch (StepFailed e) {
+            fallback.code.handle(job);
+          }
+        },
+        tried.fails ? tried.with(fallback) : tried.effects,
+        tried.fails && fallback.fails);
+  }
+
+  private static Part tryFinally(Part tried, Part cleanup) {
+    return new Part(
+        job -> {
+          try {
+            tried.code.handle(job);
+          } finally {
+            cleanup.code.handle(job);
+          }
+        },
+        tried.with(cleanup),
+        tried.fails || cleanup.fails);
+  }
+
+  private Part all(List<Part> branches) {
+    int concurrency = random.nextInt(1, 5);
+    int permits = hasLimiters ? random.nextInt(1, 4) : branches.size();
+    return new Part(
+        job -> {
+          Semaphore limiter = new Semaphore(permits);
+          job.all(concurrency, branches.stream().map(each -> limited(job, each, limiter)).toList());
+        },
+        branches.stream().flatMap(each -> each.effects.stream()).toList(),
+        branches.stream().anyMatch(Part::fails));
+  }
+
+  private static Action limited(Job job, Part part, Semaphore limiter) {
+    return () -> {
+      limiter.acquire();
       try {
-        return body.run(job);
+        part.code.handle(job);
       } finally {
-        stop.complete("");
+        limiter.release();
       }
     };
-  }
-
-  private static Code then(Code first, Code second) {
-    return job -> {
-      first.run(job);
-      return second.run(job);
-    };
-  }
-
-  /** Returns work outside steps, which takes another time in each pass. */
-  private Code read() {
-    int limit = List.of(0, 0, 30, 1000, 10_000).get(random.nextInt(5));
-    return job -> {
-      job.threads().sleep(random.nextInt(3) == 0 ? 0 : random.nextInt(limit + 1));
-      return "";
-    };
-  }
-
-  /** Returns a read, and sometimes a step that the deployment adds or removes. */
-  private Code gap() {
-    if (!hasVersions || random.nextInt(8) > 0) {
-      return read();
-    }
-    boolean isAdded = random.nextBoolean();
-    removesSteps |= !isAdded;
-    Code step = step(OPTIONAL + names++);
-    return then(read(), job -> isAdded == isDeployed.getAsBoolean() ? step.run(job) : "");
-  }
-
-  private static Code around(Code before, Code call, Code after) {
-    return job -> {
-      String value = then(before, call).run(job);
-      after.run(job);
-      return value;
-    };
-  }
-
-  private Code step(String name) {
-    Code work = read();
-    return job ->
-        job.step(
-            name,
-            () -> {
-              job.effect(name);
-              work.run(job);
-              return name;
-            });
-  }
-
-  private Code sequence(int depth, int length) {
-    String name = "n" + names++;
-    Code part = around(gap(), any(depth), gap());
-    Code noted = around(read(), job -> job.step(name + " saw " + part.run(job)), read());
-    return then(noted, length == 1 ? _ -> name : sequence(depth, length - 1));
-  }
-
-  private Code any(int depth) {
-    String name = "n" + names++;
-    return switch (random.nextInt(depth == 0 ? 8 : 11)) {
-      case 0 -> step(name);
-      case 1 -> shortWait(name);
-      case 2 -> caught(name);
-      case 3 -> job -> job.step(name, () -> job.step(name + " inner"));
-      case 4 -> reminders(name);
-      case 5, 6, 7 -> race(name);
-      default -> all(sequence(depth - 1, 1 + random.nextInt(2)), sequence(depth - 1, 1));
-    };
-  }
-
-  private Code shortWait(String name) {
-    int form = random.nextInt(4);
-    long millis = HOUR + random.nextLong(HOUR);
-    if (form == 0) {
-      earlyEvents.add(name);
-    } else if (form == 1) {
-      eventDelays.put(name, millis / 2);
-    }
-    return job -> form == 2 ? job.sleep(name, millis) : job.event(name, millis);
-  }
-
-  private Code caught(String name) {
-    Code read = read();
-    return job -> {
-      try {
-        return job.failingStep(name);
-      } catch (IOException e) {
-        read.run(job);
-        return job.step("undo " + e.getMessage());
-      }
-    };
-  }
-
-  private static Code reminders(String name) {
-    return job -> {
-      for (int round = 0; round < 2 && job.await("event", name, HOUR); round++) {
-        job.step(name + " reminder");
-      }
-      return name;
-    };
-  }
-
-  /** Hours separate the winner from the loser, so no read decides an uninterrupted run. */
-  private Code race(String name) {
-    boolean cancels = random.nextBoolean();
-
-    // An outage would delay a step until after the deadline.
-    Code tail = hasOutages ? read() : gap();
-    Code winner =
-        around(
-            hasOutages ? read() : gap(),
-            random.nextInt(4) == 0 ? step(name) : shortWait(name),
-            tail);
-    String late = name + " late";
-    eventDelays.put(late, 5 * HOUR);
-    Code limit =
-        then(
-            read(),
-            random.nextBoolean()
-                ? job -> job.event(late, 9 * HOUR)
-                : job -> job.sleep(name + " limit", 5 * HOUR));
-    Code loser = cancels ? then(limit, step(name + " escalate")) : limit;
-    boolean isWinnerFirst = random.nextBoolean();
-    return job -> {
-      var tasks =
-          isWinnerFirst ? job.fork(isPooled, winner, loser) : job.fork(isPooled, loser, winner);
-      return cancels ? job.threads().invokeAny(tasks) : job.threads().anyOf(tasks);
-    };
-  }
-
-  private Code all(Code first, Code second) {
-
-    if (random.nextBoolean()) {
-      return job -> job.threads().invokeAll(job.fork(isPooled, first, second));
-    }
-    return job -> {
-      var forked = job.fork(isPooled, first).getFirst();
-      return second.run(job) + forked.get();
-    };
-  }
-
-  /** Returns the effects of one uninterrupted run, without the engine. */
-  List<String> plainEffects() throws InterruptedException {
-    PlainJob job = new PlainJob(this, new SimulatedThreads(random), new ArrayList<>());
-    job.fork(false, code);
-    job.threads.run();
-    return job.effects;
-  }
-
-  private record PlainJob(RandomHandler handler, SimulatedThreads threads, List<String> effects)
-      implements SimulatedJob {
-    @Override
-    public String step(String name, Callable<String> work) throws Exception {
-      return work.call();
-    }
-
-    @Override
-    public boolean await(String kind, String name, long millis) throws InterruptedException {
-      long sentAfter =
-          handler.earlyEvents.contains(name)
-              ? 0
-              : handler.eventDelays.getOrDefault(name, Long.MAX_VALUE);
-      threads.sleep(Math.min(millis, sentAfter));
-      return millis < sentAfter;
-    }
-
-    @Override
-    public void effect(String text) {
-      effects.add(text);
-    }
-
-    @Override
-    public boolean readLastAttempt() {
-      return false;
-    }
   }
 }

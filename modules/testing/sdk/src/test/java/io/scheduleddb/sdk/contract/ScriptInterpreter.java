@@ -1,5 +1,6 @@
 package io.scheduleddb.sdk.contract;
 
+import io.scheduleddb.client.AnyEvent;
 import io.scheduleddb.client.ChildGroup;
 import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.JobContext;
@@ -7,7 +8,9 @@ import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.StepFailedException;
 import io.scheduleddb.client.Task;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,26 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /// Runs the programs of `resumable.yaml` in the Java and Spring workers.
 record ScriptInterpreter(JobContext job) {
   private static final Task<Object, String> SCRIPT = Task.of("script", Object.class, String.class);
   private static final Map<String, Integer> RUNS = new ConcurrentHashMap<>();
-
-  private static final class Declined extends Exception {
-    private static final long serialVersionUID = 1L;
-    private final int status;
-
-    Declined(int status) {
-      super("declined");
-      this.status = status;
-    }
-  }
 
   static void handle(JobContext job) throws Exception {
     job.result(new ScriptInterpreter(job).run(job.payload()));
@@ -50,13 +39,16 @@ record ScriptInterpreter(JobContext job) {
 
   private String apply(Map<?, ?> operation, String previous) throws Exception {
     String kind =
-        List.of("step note sleep event children call fail try repeat all race".split(" ")).stream()
+        List.of("step note sleep event children call fail try repeat all any".split(" ")).stream()
             .filter(operation::containsKey)
             .findFirst()
             .orElseThrow(() -> JobFailedException.permanent("unknown operation " + operation));
     String name = String.valueOf(operation.get(kind));
     return switch (kind) {
-      case "step" -> job.step(name, String.class, () -> work(name, operation));
+      case "step" ->
+          operation.get("tries") instanceof Number tries
+              ? job.tryStep(name, String.class, tries.intValue(), () -> work(name, operation))
+              : job.step(name, String.class, () -> work(name, operation));
       case "note" ->
           job.step(
               name,
@@ -74,6 +66,7 @@ record ScriptInterpreter(JobContext job) {
             job.waitForEvent(name, String.class, duration(operation, "timeout"));
         yield event.isTimedOut() ? "timed out" : event.value();
       }
+      case "any" -> any(name, operation);
       case "children" -> children(name, operation);
       case "call" ->
           job.call(
@@ -89,7 +82,7 @@ record ScriptInterpreter(JobContext job) {
         }
         yield value;
       }
-      default -> concurrently(kind, (List<?>) operation.get(kind));
+      default -> all((List<?>) operation.get(kind));
     };
   }
 
@@ -97,7 +90,9 @@ record ScriptInterpreter(JobContext job) {
     ContractHandlers.record(job, name);
     Thread.sleep(number(operation, "millis"));
     if (RUNS.merge(job.jobId() + " " + name, 1, Integer::sum) <= number(operation, "fails")) {
-      throw new Declined(402);
+      throw operation.containsKey("final")
+          ? JobFailedException.permanent("declined")
+          : new IOException("declined");
     }
     return name;
   }
@@ -105,10 +100,7 @@ record ScriptInterpreter(JobContext job) {
   private String tryCatch(Map<?, ?> operation) throws Exception {
     try {
       return run(operation.get("try"));
-    } catch (Declined e) {
-      if (e.status != 402) {
-        throw e;
-      }
+    } catch (StepFailedException e) {
       return run(operation.get("catch"));
     }
   }
@@ -118,12 +110,11 @@ record ScriptInterpreter(JobContext job) {
     for (Object program : (List<?>) operation.get("jobs")) {
       jobs.put("" + jobs.size(), SCRIPT.job(program));
     }
+    Duration timeout = operation.containsKey("timeout") ? duration(operation, "timeout") : null;
     ChildGroup group =
-        job.children(
-            name, jobs, operation.containsKey("timeout") ? duration(operation, "timeout") : null);
-    if (operation.containsKey("require")) {
-      group.throwIfIncomplete();
-    }
+        operation.containsKey("allow")
+            ? job.childrenAllowingIncomplete(name, jobs, timeout)
+            : job.children(name, jobs, timeout);
     return group.isTimedOut()
         ? "timed out"
         : group.results().map(ScriptInterpreter::describe).collect(Collectors.joining(","));
@@ -136,21 +127,17 @@ record ScriptInterpreter(JobContext job) {
         : json.value("outcome") + ":" + child.error().orElse("");
   }
 
-  private String concurrently(String kind, List<?> branches) throws Exception {
-    List<Callable<String>> tasks = new ArrayList<>();
-    branches.forEach(each -> tasks.add(() -> run(each instanceof List ? each : List.of(each))));
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      if (kind.equals("race")) {
-        return threads.invokeAny(tasks);
-      }
-      List<String> values = new ArrayList<>();
-      for (Future<String> each : threads.invokeAll(tasks)) {
-        values.add(each.get());
-      }
-      return String.join(",", values);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    }
+  private String any(String name, Map<?, ?> operation) {
+    List<String> events =
+        ((List<?>) operation.get("events")).stream().map(String::valueOf).toList();
+    AnyEvent first = job.waitForAny(name, events, duration(operation, "timeout"));
+    return first.isTimedOut() ? "timed out" : first.event() + ":" + first.value(String.class);
+  }
+
+  private String all(List<?> programs) throws Exception {
+    List<Callable<String>> branches = new ArrayList<>();
+    programs.forEach(each -> branches.add(() -> run(each instanceof List ? each : List.of(each))));
+    return String.join(",", job.all(branches));
   }
 
   private static Duration duration(Map<?, ?> operation, String field) {

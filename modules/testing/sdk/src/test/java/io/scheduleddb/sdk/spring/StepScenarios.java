@@ -8,6 +8,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.scheduleddb.client.Execution;
 import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.StepAction;
+import io.scheduleddb.client.StepFailedException;
 import io.scheduleddb.client.StepScope;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.junit.ScheduledDbExtension;
@@ -23,7 +26,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
@@ -271,9 +277,48 @@ abstract class StepScenarios extends LedgerFixture {
   }
 
   @Test
+  void eachBranchHasItsOwnTransactionAndTheContextOfTheHandler() throws Exception {
+    CountDownLatch open = new CountDownLatch(1);
+    CountDownLatch committed = new CountDownLatch(1);
+    AtomicBoolean isObserved = new AtomicBoolean();
+    ObservationRegistry observations = context.getBean(ObservationRegistry.class);
+    submit(
+        "job",
+        job("plain"),
+        job -> {
+          Observation observation = observations.getCurrentObservation();
+          StepAction declined =
+              () -> {
+                jdbc.update("INSERT INTO ledger_entry VALUES ('declined')");
+                open.countDown();
+                committed.await();
+                throw JobFailedException.permanent("declined");
+              };
+          try {
+            job.all(
+                () -> transactional.step(job, "a", declined),
+                () -> {
+                  open.await();
+                  transactional.step(job, "b", () -> ledger.add(MDC.get("tenant")));
+                  committed.countDown();
+                  isObserved.set(observation.equals(observations.getCurrentObservation()));
+                });
+          } catch (StepFailedException e) {
+            transactional.step(job, "undo", () -> ledger.add("undo " + e.step()));
+          }
+        });
+
+    awaitCompleted("job");
+    assertEquals(List.of("owner of job", "undo a"), entries());
+    assertTrue(isObserved.get());
+  }
+
+  @Test
   void aSurroundingTransactionOrAnOversizedValueFailsWithoutACommit() throws Exception {
     submit("step", job("transactional"), job -> job.step("a", () -> ledger.add("step")));
     submit("sleep", job("async"), job -> job.sleep("a", Duration.ofSeconds(1)));
+    submit(
+        "all", job("transactional"), job -> job.all(() -> job.step("a", () -> ledger.add("all"))));
     submit("children", job("transactional"), job -> job.children("a", Map.of()));
     submit(
         "snooze",
@@ -292,7 +337,7 @@ abstract class StepScenarios extends LedgerFixture {
                   return "x".repeat(300_000);
                 }));
     node.advance(Duration.ofMinutes(1));
-    for (String id : List.of("step", "sleep", "children", "snooze", "large")) {
+    for (String id : List.of("step", "sleep", "all", "children", "snooze", "large")) {
       Execution failed = node.client().jobs().executions(id).findFirst().orElseThrow();
       assertEquals(1, failed.attempts().size());
       assertTrue(

@@ -16,12 +16,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -53,7 +51,7 @@ abstract class ExplicitCallsFixture {
       new Handler() {
         @Override
         public void publish(LogRecord entry) {
-          if (entry.getMessage().startsWith("The handler \"h\"")) {
+          if (entry.getMessage().matches("The handler (\"h\"|completed) .*")) {
             warnings.add(entry.getMessage());
           }
         }
@@ -88,19 +86,17 @@ abstract class ExplicitCallsFixture {
   }
 
   void start(String id, WorkHandler handler) {
+    start(NewJob.now(), id, handler);
+  }
+
+  void start(NewJob job, String id, WorkHandler handler) {
     handlers.put(id, handler);
-    NODE.client().jobs().create(NewJob.now().id(id).queue("q").handler("h"));
+    NODE.client().jobs().create(job.id(id).queue("q").handler("h"));
     NODE.advance(Duration.ZERO);
   }
 
   void note(JobContext job, String effect) throws Exception {
     job.step(effect, () -> effects.add(effect));
-  }
-
-  void join(List<Callable<Object>> branches) throws Exception {
-    for (Future<Object> each : threads.invokeAll(branches)) {
-      each.get();
-    }
   }
 
   static Execution execution(String id) {

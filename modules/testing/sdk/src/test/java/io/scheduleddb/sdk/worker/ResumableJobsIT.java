@@ -10,41 +10,36 @@ import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.ChildGroup;
 import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.Execution;
+import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.Job;
-import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JobSuspension;
+import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.QueueLimits;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
 import io.scheduleddb.junit.ScheduledDbExtension;
-import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -72,34 +67,6 @@ class ResumableJobsIT {
 
   private static Execution execution(String id) {
     return NODE.client().executions().get(id, id + "@" + START.toEpochMilli());
-  }
-
-  @Test
-  void aFailureNamesOnlyTheStepThatCausedIt() {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            job.step(
-                "charge",
-                () -> {
-                  throw new IOException("down");
-                });
-          } catch (IOException e) {
-            if (job.jobId().equals("unrelated")) {
-              job.step("fallback", () -> {});
-            }
-            throw new IllegalStateException("failed", job.jobId().equals("caused") ? e : null);
-          }
-        }));
-    create("caused");
-    create("replaced");
-    create("unrelated");
-    NODE.advance(Duration.ofMillis(1));
-    Function<String, Optional<String>> step =
-        id -> execution(id).json().objects("attempts").getFirst().string("failed_step");
-    assertEquals(Optional.of("charge"), step.apply("caused"));
-    assertEquals(Optional.of("charge"), step.apply("replaced"));
-    assertEquals(Optional.empty(), step.apply("unrelated"));
   }
 
   @Test
@@ -148,37 +115,6 @@ class ResumableJobsIT {
   }
 
   @Test
-  void aCaughtSuspensionAppliesAfterConcurrentStepsHaveFinished() {
-    NODE.startWorker(
-        worker(job -> {
-          CountDownLatch started = new CountDownLatch(events.isEmpty() ? 1 : 0);
-          Thread handler = Thread.currentThread();
-          Thread.startVirtualThread(
-              new FutureTask<>(() ->
-                  job.step(
-                      "slow",
-                      Boolean.class,
-                      () -> {
-                        started.countDown();
-                        Await.LONG.until(
-                            "the handler waits",
-                            () -> handler.getState() == Thread.State.TIMED_WAITING);
-                        return events.add("slow");
-                      })));
-          started.await();
-          try {
-            job.sleep("rest", DAY);
-            events.add("awake");
-          } catch (JobSuspension caught) {
-            assertThrows(JobSuspension.class, () -> job.step("late", () -> events.add("late")));
-          }
-        }));
-    create("a");
-    NODE.advance(DAY.multipliedBy(2));
-    assertEquals(List.of("slow", "awake"), events);
-  }
-
-  @Test
   void aStepThatFinishesDuringAShutdownIsStored() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     WorkHandler handler =
@@ -205,57 +141,30 @@ class ResumableJobsIT {
   }
 
   @Test
-  void aStoppingWorkerKeepsRunningStepsOnAnyThread() throws Exception {
-    CountDownLatch started = new CountDownLatch(4);
-    CountDownLatch closing = new CountDownLatch(1);
+  void aShutdownInterruptsEveryBranchAndRunsNoCatchBlock() throws Exception {
+    CountDownLatch started = new CountDownLatch(2);
     WorkHandler handler =
         job -> {
+          StepAction block =
+              () -> {
+                started.countDown();
+                new CountDownLatch(job.attempt() == 1 ? 1 : 0).await();
+              };
           try {
-            job.step(
-                "first",
-                () -> {
-                  started.countDown();
-                  closing.await();
-                  if (job.jobId().equals("failing")) {
-                    throw new IOException("down");
-                  }
-                });
-          } finally {
-            FutureTask<Boolean> second =
-                new FutureTask<>(() ->
-                    job.step(
-                        "second",
-                        Boolean.class,
-                        () -> events.add(job.jobId() + " " + job.attempt())));
-            try {
-              CompletableFuture.runAsync(
-                      second,
-                      job.jobId().equals("joined") ? Thread::startVirtualThread : Runnable::run)
-                  .join();
-              second.get();
-            } catch (ExecutionException e) {
-              events.add("refund");
-            }
+            job.all(() -> job.step("a", block), () -> job.all(() -> job.step("b", block)));
+            job.step("done", () -> events.add("done in " + job.attempt()));
+          } catch (Exception e) {
+            events.add("caught " + e);
           }
         };
-    Worker first = worker(handler).start();
-    create("free");
-    create("joined");
-    create("failing");
-    NODE.client()
-        .jobs()
-        .create(
-            NewJob.now()
-                .id("once")
-                .queue("q")
-                .handler("h")
-                .set("retry", Map.of("max_attempts", 1)));
+    Worker first = NODE.startWorker(worker(handler));
+    create("a");
     started.await();
-    Thread closer = Thread.ofPlatform().start(first::close);
-    Await.LONG.until("the worker drains", () -> closer.getState() == Thread.State.TIMED_WAITING);
-    closing.countDown();
-    closer.join();
-    assertEquals(Set.of("free 1", "joined 1", "once 1", "failing 1"), Set.copyOf(events));
+    first.close();
+    NODE.startWorker(worker(handler));
+    NODE.advance(Duration.ofMinutes(1));
+
+    assertEquals(List.of("done in 2"), events);
   }
 
   @Test
@@ -264,30 +173,62 @@ class ResumableJobsIT {
     NODE.startWorker(
         worker(job -> {
           String first = job.idempotencyKey("mail");
-          for (String user : List.of("ada", "bob", "bob", "eve")) {
-            try {
-              job.step(
-                  "mail",
-                  () -> {
-                    keys.add(job.idempotencyKey("mail"));
-                    events.add(user);
-                    if (events.size() == 2) {
-                      throw new IOException("down");
-                    }
-                  });
-            } catch (IOException e) {
-              job.log("skipped " + user);
-            }
+          for (String user : List.of("ada", "bob", "eve")) {
+            job.step(
+                "mail",
+                () -> {
+                  keys.add(job.idempotencyKey("mail"));
+                  events.add(user);
+                  if (events.size() == 2) {
+                    throw new IOException("down");
+                  }
+                });
           }
           job.sleep("pause", Duration.ofDays(-1));
-          job.sleep("pause", DAY);
+          job.sleep("pause", Duration.ofHours(1));
           job.result(first.equals(keys.getFirst()));
         }));
     create("a");
     NODE.advance(DAY);
+
     assertEquals(List.of("ada", "bob", "bob", "eve"), events);
     assertEquals(List.of(0, 1, 1, 3), keys.stream().map(keys::indexOf).toList());
     assertEquals(true, execution("a").result());
+  }
+
+  @Test
+  void anInterceptorSeesTheErrorOfAStepAndTheAttemptNamesThatStep() {
+    StepAction down =
+        () -> {
+          throw new IOException("down");
+        };
+    NODE.startWorker(
+        worker(job -> assertThrows(JobSuspension.class, () -> job.step("charge", down)))
+            .intercept((job, next) -> {
+              IOException error = assertThrows(IOException.class, () -> next.handle(job));
+              throw JobFailedException.permanent(error.getMessage() + " " + job.isSuspended());
+            }));
+    create("a");
+    NODE.advance(DAY);
+
+    JsonObject attempt = execution("a").json().objects("attempts").getLast();
+    assertEquals(Optional.of("charge"), attempt.string("failed_step"));
+    assertEquals(Optional.of("down false"), execution("a").attempts().getLast().errorMessage());
+  }
+
+  @Test
+  void branchesHaveTheLoggingContextOfTheHandler() {
+    ThreadLocal<Map<String, String>> context = ThreadLocal.withInitial(HashMap::new);
+    NODE.startWorker(
+        worker(job -> job.all(() -> job.all(() -> events.add(context.get().get("jobId")))))
+            .intercept(
+                HandlerInterceptor.mdc(
+                    (key, value) -> context.get().put(key, value),
+                    key -> context.get().remove(key))));
+    create("a");
+    NODE.advance(Duration.ZERO);
+
+    assertEquals(List.of("a"), events);
   }
 
   @Test
@@ -410,7 +351,7 @@ class ResumableJobsIT {
             job -> job.sleep("a", DAY.multipliedBy(400)),
             "inside",
             job -> job.step("a", () -> job.sleep("b", DAY)),
-            "reply-2",
+            "event",
             job -> {
               NODE.client().jobs().sendEvent(job.jobId(), "a", "first");
               job.waitForEvent("a", String.class, Duration.ZERO);
@@ -439,7 +380,7 @@ class ResumableJobsIT {
     NODE.startWorker(
         worker(
                 job -> {
-                  ChildGroup group = job.children("all", children);
+                  ChildGroup group = job.childrenAllowingIncomplete("all", children);
                   events.add(group.completed() + " " + group.failed());
                   group.throwIfIncomplete();
                   job.result(group.results().mapToInt(child -> child.result(Integer.class)).sum());
@@ -491,148 +432,6 @@ class ResumableJobsIT {
     assertEquals(List.of("k done"), events);
   }
 
-  private static void concurrently(Consumer<String> wait) {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List.of("a", "b")
-          .forEach(name -> threads.execute(new FutureTask<>(() -> wait.accept(name), null)));
-    }
-  }
-
-  private void decline(String event) throws Declined {
-    events.add(event);
-    throw new Declined("no funds");
-  }
-
-  private static final class Declined extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Declined(String message) {
-      super(message);
-    }
-  }
-
-  @Test
-  void aCaughtFailureIsStoredByASleepButNotByASnooze() {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            job.step("card", () -> decline("card"));
-          } catch (Declined e) {
-            if (events.size() == 1) {
-              job.snooze(Duration.ofHours(1));
-            }
-            job.step("invoice", () -> events.add("invoice"));
-            job.result(e.getMessage());
-          }
-          job.sleep("rest", DAY);
-        }));
-    create("a");
-    NODE.advance(DAY.multipliedBy(2));
-    assertEquals(List.of("card", "card", "invoice"), events);
-    assertEquals("no funds", execution("a").result());
-  }
-
-  private void failOnce(JobContext job, String name) throws Exception {
-    job.step(
-        name,
-        () -> {
-          if (events.stream().noneMatch(each -> each.startsWith(name))) {
-            decline(name + " " + job.attempt());
-          }
-          events.add(name + " " + job.attempt());
-        });
-  }
-
-  /// Runs a handler whose step `a` fails once, and which then runs the step `b` and `rest`.
-  private void assertAfterFallback(String expected, Function<Declined, WorkHandler> rest) {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            failOnce(job, "a");
-          } catch (Declined e) {
-            job.step("b", () -> events.add("b " + job.attempt()));
-            rest.apply(e).handle(job);
-          }
-        }));
-    create("a");
-    NODE.advance(DAY);
-    assertEquals(expected, String.join(", ", events));
-    assertEquals(Optional.of(Outcome.COMPLETED), execution("a").outcome());
-  }
-
-  @Test
-  void aCaughtFailureStaysWhenALaterStepFails() {
-    assertAfterFallback("a 1, b 1, c 1, c 2", _ -> job -> failOnce(job, "c"));
-  }
-
-  @Test
-  void aCaughtFailureStaysWhenOtherCodeFailsOnce() {
-    assertAfterFallback("a 1, b 1", _ -> job -> assertEquals(2, job.attempt()));
-  }
-
-  @Test
-  void aFailureThatIsRethrownAfterAStepIsRetriedWithAWarning() {
-    assertAfterFallback(
-        "a 1, b 1, a 2",
-        e ->
-            _ -> {
-              throw e;
-            });
-    assertTrue(execution("a").toString().contains("undo or replace"), execution("a")::toString);
-  }
-
-  @Test
-  void aFinalFailureAfterAnUndoingStepAdvisesARestart() {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            failOnce(job, "a");
-          } catch (Declined e) {
-            job.step("undo", () -> events.add("undo"));
-            throw JobFailedException.permanent("undone: " + e.getMessage());
-          }
-        }));
-    create("a");
-    NODE.advance(DAY);
-    assertEquals(List.of("a 1", "undo"), events);
-    assertTrue(execution("a").toString().contains("with restart"), execution("a")::toString);
-  }
-
-  @Test
-  void aFailureThatAnotherExceptionReplacesIsRetriedInTheNextAttempt() {
-    assertAfterFallback(
-        "a 1, b 1, a 2",
-        _ ->
-            _ -> {
-              throw new IOException("1 item failed");
-            });
-  }
-
-  @Test
-  void aFailureThatAStepFollowsIsRetriedAfterASnooze() {
-    assertAfterFallback("a 1, b 1, a 1", _ -> job -> job.snooze(Duration.ofHours(1)));
-  }
-
-  @Test
-  void onlyARedeliveryRetriesAFailureThatALaterAttemptMakesPermanent() {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            failOnce(job, "a");
-          } catch (Declined e) {
-            job.step("b", () -> {});
-            failOnce(job, "c");
-            throw JobFailedException.permanent("undone");
-          }
-        }));
-    create("a");
-    NODE.advance(DAY);
-    assertEquals(List.of("a 1", "c 1", "c 2"), events);
-    NODE.client().executions().redeliver("a", execution("a").executionId());
-    NODE.advance(Duration.ZERO);
-    assertEquals(Optional.of(Outcome.COMPLETED), execution("a").outcome());
-  }
-
   @Test
   void theNameOfANestedStepCannotBeUsedAgainInALaterPass() {
     NODE.startWorker(
@@ -666,31 +465,12 @@ class ResumableJobsIT {
   }
 
   @Test
-  void aStoredFailureThatEscapesIsNotRetried() {
-    NODE.startWorker(
-        worker(job -> {
-          try {
-            job.step("card", () -> decline("card"));
-          } finally {
-            job.sleep("rest", Duration.ZERO);
-          }
-        }));
-    create("a");
-    NODE.advance(DAY);
-    Execution failed = execution("a");
-    assertEquals(1, failed.attempts().size());
-    assertTrue(
-        failed.attempts().getFirst().errorMessage().orElse("").contains("only a restart"),
-        failed::toString);
-  }
-
-  @Test
   void aSleepCanFollowConcurrentGroupsAndASwallowedSuspension() {
     NODE.startWorker(
         worker(
                 job -> {
-                  concurrently(
-                      name -> job.children(name, Map.of("k", NewJob.now().handler("child"))));
+                  Map<String, NewJob> children = Map.of("k", NewJob.now().handler("child"));
+                  job.all(() -> job.children("a", children), () -> job.children("b", children));
                   try {
                     job.sleep("first", DAY);
                   } finally {

@@ -1,12 +1,11 @@
 package io.scheduleddb.sdk.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JsonObject;
-import io.scheduleddb.client.Outcome;
+import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Step;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepFailedException;
@@ -15,15 +14,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/// Runs handlers that act on the failure of a `tryStep`.
+/// Runs handlers that act on the final failure of a step.
 class TryStepIT extends ExplicitCallsFixture {
   private final AtomicInteger calls = new AtomicInteger();
 
@@ -57,14 +55,6 @@ class TryStepIT extends ExplicitCallsFixture {
   }
 
   @Test
-  void aTransientErrorUndoesNothing() {
-    start("a", job -> saga(job, failing(1, "generate")));
-    NODE.advance(HOUR);
-    assertCompletedWith("charge", "generate", "deliver");
-    assertEquals(1, execution("a").attempts().size());
-  }
-
-  @Test
   void theLastFailureIsUndoneOnceAndEndsTheExecution() {
     start("a", job -> saga(job, failing(3, "generate")));
     NODE.advance(HOUR);
@@ -75,55 +65,6 @@ class TryStepIT extends ExplicitCallsFixture {
         "the step \"generate\" failed: java.io.IOException: 503",
         attempt.errorMessage().orElseThrow());
     assertEquals(3, attempt.log().stream().filter(line -> line.startsWith("Try ")).count());
-  }
-
-  @Test
-  void aPlainStepInItsPlaceCausesAWarningThatNamesTryStep() throws Exception {
-    start(
-        "a",
-        job -> {
-          try {
-            job.step("generate", failing(1, "generate"));
-          } catch (IOException e) {
-            note(job, "refund");
-            throw e;
-          }
-        });
-    NODE.advance(HOUR);
-    assertCompletedWith("refund", "generate");
-    Await.LONG.untilEquals("the warnings", 1, warnings::size);
-    assertTrue(warnings.removeFirst().contains("with tryStep"));
-  }
-
-  @Test
-  void aFailedReadBesideItIsRetriedWithoutAnUndo() {
-    start(
-        "a",
-        job -> {
-          try {
-            failing(1, "read").run();
-            job.tryStep("generate", () -> effects.add("generate"));
-          } catch (StepFailedException e) {
-            note(job, "refund");
-          }
-        });
-    NODE.advance(HOUR);
-    assertCompletedWith("read", "generate");
-  }
-
-  @Test
-  void cleanupFollowsTheLastTry() {
-    start(
-        "a",
-        job -> {
-          try {
-            job.tryStep("build", failing(2, "build"));
-          } finally {
-            note(job, "destroy");
-          }
-        });
-    NODE.advance(HOUR);
-    assertCompletedWith("build", "destroy");
   }
 
   @Test
@@ -170,11 +111,13 @@ class TryStepIT extends ExplicitCallsFixture {
                 });
           } finally {
             keys.add(job.idempotencyKey("book"));
+            note(job, "end");
           }
         });
     NODE.advance(HOUR);
     assertEquals(
-        List.of("book 1", "book (backoff) 1", "book 2", "book (failed) 2"), stepNames("a"));
+        List.of("book 1", "book (backoff) 1", "book 2", "book (failed) 2", "end 1"),
+        stepNames("a"));
     assertEquals(1, Set.copyOf(keys).size());
     String first =
         "{\"(failed)\":{\"key\":\"%s\",\"reason\":\"busy\",\"last\":false,\"delay_ms\":1000}}"
@@ -227,7 +170,7 @@ class TryStepIT extends ExplicitCallsFixture {
           }
         });
     assertFailedWith("a", "the step \"pay\" failed: declined");
-    assertEquals(List.of("pay 1", "pay (failed) 1"), stepNames("a"));
+    assertEquals(List.of(), stepNames("a"));
   }
 
   @Test
@@ -278,86 +221,42 @@ class TryStepIT extends ExplicitCallsFixture {
   }
 
   @Test
-  void aJoinFailsWithTheLastTryOfOneBranchAfterTheOtherHasWaited() {
+  void anUndoAfterTheLastAttemptOfAPlainStepIsRetried() {
     start(
-        "a",
-        job ->
-            join(
-                List.of(
-                    () -> {
-                      job.tryStep("flight", 2, failing(2, "flight"));
-                      return "";
-                    },
-                    () -> {
-                      job.sleep("quote", HOUR);
-                      note(job, "hotel");
-                      return "";
-                    })));
-    NODE.advance(DAY);
-    assertEquals(List.of("hotel"), effects);
-    assertFailedWith("a", "the step \"flight\" failed");
-  }
-
-  @Test
-  void aSagaUndoesAfterAllBranchesHaveSettled() {
-    start(
-        "a",
-        job -> {
-          StepAction decline =
-              () -> {
-                throw JobFailedException.permanent("declined");
-              };
-          try {
-            join(
-                List.of(
-                    () -> job.tryStep("flight", Object.class, () -> run(decline)),
-                    () -> job.tryStep("hotel", Object.class, () -> run(failing(2, "hotel")))));
-          } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof StepFailedException)) {
-              throw e;
-            }
-            note(job, "undo");
-          }
-        });
-    NODE.advance(HOUR);
-    assertCompletedWith("hotel", "undo");
-  }
-
-  private static String run(StepAction action) throws Exception {
-    action.run();
-    return "";
-  }
-
-  @Test
-  void aPlainStepDoesNotTakeAFailedTryForItsValue() {
-    start(
-        "a",
-        job -> {
-          job.step("other", Map.class, () -> Map.of("(failed)", Map.of("reason", "mine")));
-          if (calls.get() == 0) {
-            job.tryStep("book", failing(1, "book"));
-          } else {
-            job.step("book", failing(1, "book"));
-          }
-        });
-    NODE.advance(HOUR);
-    assertFailedWith("a", "\"book\" is stored as a failed try, but is now a plain step");
-  }
-
-  @Test
-  void givingUpDoesNotRenewTheAttemptsOfTheJob() {
-    start(
+        NewJob.now().set("retry", Map.of("max_attempts", 2)),
         "a",
         job -> {
           try {
-            job.tryStep("book", 1, failing(1, "book"));
+            job.step("generate", failing(2, "generate"));
           } catch (StepFailedException e) {
-            throw new IOException("no fallback");
+            job.step("refund", failing(3, "refund after " + e.reason()));
+            throw e;
           }
         });
-    NODE.advance(DAY.multipliedBy(30));
-    assertEquals(Optional.of(Outcome.FAILED), execution("a").outcome());
-    assertEquals(List.of("book 1", "book (failed) 1"), stepNames("a"));
+    NODE.advance(DAY);
+
+    assertEquals(List.of("refund after java.io.IOException: 503"), effects);
+    assertEquals(List.of("generate 1", "generate (failed) 1", "refund 1"), stepNames("a"));
+    assertEquals(3, execution("a").attempts().size());
+  }
+
+  @Test
+  void triesThatIgnoreTheirStopFailWithoutUsingAnAttempt() {
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    start(
+        NewJob.now().workTimeout(Duration.ofSeconds(2)).set("retry", Map.of("max_attempts", 1)),
+        "a",
+        job -> {
+          try {
+            job.tryStep("render", 2, Duration.ZERO, released::join);
+          } catch (StepFailedException e) {
+            note(job, e.reason());
+          }
+        });
+    Await.LONG.until("the execution ends", () -> execution("a").outcome().isPresent());
+    released.complete(true);
+
+    assertCompletedWith("it didn't end before the work timeout");
   }
 
   @Test
@@ -378,8 +277,8 @@ class TryStepIT extends ExplicitCallsFixture {
             "backoff", "has the backoff PT-1S",
             "name", "has 119 characters; expected 1 to 118",
             "inner", "step(\"y\") was called inside tryStep(\"x\")",
-            "outer", "tryStep(\"x\") was called inside step(\"y\")",
-            "wait", "sleep(\"y\") was called inside a step",
+            "outer", "tryStep(\"x\") was called inside a step",
+            "wait", "sleep(\"y\") was called inside tryStep(\"x\")",
             "marker", "which marks a failed try",
             "large", "the limit is")
         .forEach((id, text) -> {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
+import io.scheduleddb.client.ChildrenFailedException;
 import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFailedException;
@@ -86,19 +87,6 @@ class TypedTasksIT {
     assertTrue(client.enqueue(unique, LINE).isDuplicate());
     duplicate.cancel();
     assertEquals(Outcome.CANCELLED, failure(first).outcome());
-  }
-
-  @Test
-  void aChildGetsNoDerivedKey() {
-    Task<Line, Integer> unique =
-        COUNT.withUniqueKey(Line::item).withDefaults(job -> job.uniqueFor(DAY));
-    Task<Line, Integer> parent = Task.of("parent", Line.class, Integer.class).withQueue("q");
-    NODE.startWorker(
-        client
-            .worker("q")
-            .handle(unique, (line, _) -> line.count())
-            .handle(parent, (line, job) -> job.call("child", unique, line)));
-    assertEquals(3, client.enqueue(parent, LINE).result(Duration.ofSeconds(15)));
   }
 
   @Test
@@ -267,6 +255,33 @@ class TypedTasksIT {
                         .toList()));
     assertEquals(List.of(4, 3), client.enqueue(all, List.of(LINE, new Line("milk", 4))).result());
     assertNull(client.enqueue(ping, null).result());
+  }
+
+  @Test
+  void aChildHasTheUniqueKeyOfItsTaskAndItsFailureIsThrownWithTheGroup() {
+    var unique = Task.of("unique", String.class).withUniqueKey(item -> item);
+    NODE.startWorker(
+        client
+            .worker("q")
+            .consume(
+                unique,
+                (_, job) -> {
+                  throw JobFailedException.permanent(
+                      client.jobs().get(job.jobId()).uniqueKey().orElseThrow());
+                })
+            .handle(
+                COUNT,
+                (line, job) -> {
+                  try {
+                    return job.children("all", Map.of("k", unique.job("tea"))).total();
+                  } catch (ChildrenFailedException e) {
+                    throw new IllegalStateException(e.group().failed() + " failed", e);
+                  }
+                }));
+
+    var failure = assertThrows(JobOutcomeException.class, client.enqueue(COUNT, LINE)::result);
+
+    assertTrue(failure.getMessage().matches(".*1 failed.*q/unique/tea.*"), failure::getMessage);
   }
 
   @Test

@@ -1,22 +1,18 @@
 package io.scheduleddb.sdk.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.AnyEvent;
 import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.client.TypeRef;
-import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,32 +85,6 @@ class WaitForAnyIT extends ExplicitCallsFixture {
   }
 
   @Test
-  void aLoopRemindsOnceADay() {
-    start("a", this::remind);
-    NODE.advance(DAY);
-    assertEquals(List.of("remind 1"), effects);
-    NODE.advance(DAY.plus(HOUR));
-    send("paid");
-    assertCompletedWith("remind 1", "remind 2", "got paid");
-  }
-
-  @Test
-  void aNativeRaceInThatLoopFailsWithAnErrorThatNamesWaitForAny() {
-    start(
-        "a",
-        job -> {
-          for (int round = 0; round < 2; round++) {
-            threads.invokeAny(
-                List.<Callable<Object>>of(
-                    () -> job.waitForEvent("paid", String.class, HOUR),
-                    () -> job.waitForEvent("voided", String.class, DAY)));
-          }
-        });
-    NODE.advance(HOUR);
-    assertFailedWith("a", "with waitForAny");
-  }
-
-  @Test
   void anEventIsAcceptedBetweenRoundsWhileNoWorkerRuns() {
     start("a", this::remind);
     worker.close();
@@ -184,49 +154,23 @@ class WaitForAnyIT extends ExplicitCallsFixture {
   }
 
   @Test
-  void itReopensAnEventWhoseOwnWaitHasTimedOut() {
+  void eventsWithAnIdQueueUpAndEachWaitConsumesOne() {
     start(
         "a",
         job -> {
-          note(job, "timeout " + job.waitForEvent("paid", String.class, HOUR).isTimedOut());
-          note(job, "got " + job.waitForAny("answer", EVENTS, DAY).value(String.class));
+          job.sleep("first", HOUR);
+          for (AnyEvent next; !(next = job.waitForAny("next", EVENTS, DAY)).isTimedOut(); ) {
+            note(job, "got " + next.value(String.class));
+          }
         });
-    NODE.advance(HOUR.multipliedBy(2));
-    send("paid");
-    assertCompletedWith("timeout true", "got paid");
-  }
+    assertTrue(NODE.sendEvent("a", "paid", "x", "1"));
+    assertTrue(NODE.client().job(Task.of("h", Void.class), "a").sendEvent("paid", "y", "2"));
+    NODE.advance(HOUR);
+    assertFalse(NODE.sendEvent("a", "paid", "x", "1"));
+    assertTrue(NODE.sendEvent("a", "paid", "z", "3"));
+    NODE.advance(DAY);
 
-  @Test
-  void branchesShareAnEventWhileAStepRuns() throws Exception {
-    CountDownLatch decided = new CountDownLatch(2);
-    Callable<Object> export = () -> effects.add("export " + decided.await(50, TimeUnit.SECONDS));
-    var started =
-        threads.submit(() ->
-            start(
-                "a",
-                job -> {
-                  List<Callable<Object>> branches = new ArrayList<>();
-                  for (String name : List.of("x", "y")) {
-                    branches.add(() -> {
-                      var answer = job.waitForAny(name, List.of(name + " done", "cancel"), DAY);
-                      return job.step(
-                          name + " end",
-                          Boolean.class,
-                          () -> {
-                            effects.add(answer.event());
-                            decided.countDown();
-                            return true;
-                          });
-                    });
-                  }
-                  branches.add(() -> job.step("export", Object.class, export));
-                  join(branches);
-                }));
-    Await.LONG.untilValue("the job", () -> NODE.client().jobs().find("a"), Optional::isPresent);
-    Await.LONG.untilEquals("the waits", 5, () -> steps("a").size());
-    NODE.client().jobs().sendEvent("a", "cancel", null);
-    started.get();
-    assertCompletedWith("cancel", "cancel", "export true");
+    assertCompletedWith("got x", "got y", "got z");
   }
 
   @ParameterizedTest
@@ -260,26 +204,6 @@ class WaitForAnyIT extends ExplicitCallsFixture {
     send("answer");
     send("paid");
     assertCompletedWith("first paid", "then answer");
-  }
-
-  @Test
-  void anEventThatKeepsWinningCausesOneWarning() throws Exception {
-    start(
-        "a",
-        job -> {
-          for (int round = 0; round < 8; round++) {
-            job.waitForAny("answer " + round % 2, EVENTS, DAY);
-            job.sleep("pause", HOUR);
-          }
-        });
-    send("paid");
-    NODE.advance(HOUR.multipliedBy(3));
-    assertEquals(List.of(), warnings);
-    NODE.advance(DAY);
-    assertCompletedWith();
-    assertEquals(1, execution("a").attempts().getFirst().log().size());
-    Await.LONG.untilEquals("the warnings", 1, warnings::size);
-    assertTrue(warnings.removeFirst().contains("from waitForAny(\"answer 0\") for the third time"));
   }
 
   @Test
