@@ -13,7 +13,7 @@ import { PACKAGE } from './support/openapi.js';
 const RELEASED = `${PACKAGE}test/released`;
 /** The worker constructs this type, so it can gain methods. It was recorded as an input, because middleware receives it. */
 const NOT_AN_INPUT = 'LeasedJob requires ';
-/** Signatures of 1.5 that another one of the same release covers: it accepts the same calls, and returns a subtype. */
+/** Signatures and input types of 1.5 that a current one covers: it accepts the same calls, and returns a subtype. */
 const COVERED = [
   /^Jobs has (create|preview)\(JobRequest\b/,
   /^Jobs has createMany\(readonly JobRequest\[]/,
@@ -21,6 +21,8 @@ const COVERED = [
   /^Jobs has update\(string, JobPatch\b/,
   /^Jobs has executions\(.*\): Listing<Execution>$/,
   /^Executions has redeliver\(ExecutionId, ReasonRequest\b/,
+  /^(Executions|JobHandle|Jobs) has sendEvent\(.*RequestOptions\)/,
+  /^(CallOptions|ChildJob) = /,
 ];
 /** Fields that the server no longer sends. The changelog must name each of them. */
 const REMOVED: Record<string, string> = {
@@ -63,6 +65,7 @@ it('the changelog names every removed field', () => {
 it('the covered signatures still compile', () => {
   type Covered = {
     jobs: {
+      sendEvent: (id: string, name: string, value?: unknown, options?: sdk.RequestOptions) => Promise<Api.EventReceipt>;
       create: (job: Api.JobRequest, options?: sdk.IdempotentOptions) => Promise<Api.Job>;
       createMany: (jobs: readonly Api.JobRequest[], options?: sdk.BatchOptions) => Promise<Api.BatchResult>;
       preview: (job: Api.JobRequest, options?: sdk.RequestOptions) => Promise<Api.Preview>;
@@ -75,6 +78,7 @@ it('the covered signatures still compile', () => {
       ) => sdk.Listing<Api.Execution>;
     };
     executions: {
+      sendEvent: (id: sdk.ExecutionId, name: string, value?: unknown, options?: sdk.RequestOptions) => Promise<unknown>;
       redeliver: (
         id: sdk.ExecutionId,
         body?: Api.ReasonRequest,
@@ -83,6 +87,10 @@ it('the covered signatures still compile', () => {
     };
   };
   true satisfies sdk.ScheduledDb extends Covered ? true : false;
+  type Call = sdk.TaskDefaults & Pick<sdk.TaskJobOptions, 'delay' | 'timestamp'> & { timeout?: string | undefined };
+  type Child = Omit<sdk.JobInput, 'id' | 'after' | 'unique_key'> & { key: string | number };
+  type Inputs = [sdk.CallOptions, sdk.ChildJob, Parameters<sdk.JobHandle<void>['sendEvent']>[2]];
+  true satisfies [Call, Child, sdk.RequestOptions] extends Inputs ? true : false;
 });
 
 const SAMPLE = `export declare class Jobs extends Base {
