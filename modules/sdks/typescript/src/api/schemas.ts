@@ -1062,8 +1062,8 @@ export interface ExecutionDetails {
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state: string;
   /**
-   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or
-   * `capacity`
+   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `unique_key`, `job_paused`,
+   * `deliveries_paused` or `capacity`
    */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
@@ -1637,8 +1637,8 @@ export interface SettledExecution {
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state?: string;
   /**
-   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or
-   * `capacity`
+   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `unique_key`, `job_paused`,
+   * `deliveries_paused` or `capacity`
    */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */

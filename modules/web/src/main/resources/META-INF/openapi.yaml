@@ -2349,7 +2349,8 @@ paths:
       operationId: createChildren
       summary: Create child jobs
       description: |
-        Adds all jobs whose keys are new to a group, or none. It needs the scope `write` as well as the token.
+        Adds all jobs whose keys are new to a group, or none. A child whose `unique_key` is held doesn't run, and takes the
+        outcome and result of the holder. It needs the scope `write` as well as the token.
       requestBody:
         required: true
         content:
@@ -4290,7 +4291,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `unique_key`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         job_name: {type: string}
         queue: {type: string}
@@ -4322,7 +4323,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `unique_key`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
         request: {$ref: '#/components/schemas/AttemptRequest'}

@@ -261,9 +261,11 @@ class JobInspectionTest extends CommandLineTest {
          {"name":"card","kind":"step","done":true},
          {"name":"card (failed)","kind":"step","done":true},
          {"name":"card","use":2,"kind":"step","done":true},
+         {"name":"ship","kind":"failure","done":true,"result":{"name":"Error","reason":"no carrier"}},
+         {"name":"ship (failed)","kind":"step","done":true,"result":null},
          {"name":"withdrawn","kind":"event","started_at":"2026-12-24T08:00:01Z","until":"2027-12-24T07:59:00Z"},
          {"name":"answer (deadline)","kind":"sleep","started_at":"2026-12-24T08:00:01Z"},
-         {"name":"answer (decision)","kind":"step","done":true,"result":{"event":"paid"}}]}
+         {"name":"answer (decision)","kind":"step","done":true,"result":{"event":"paid","use":2}}]}
         """);
     assertEquals(0, runInNewYork("jobs", "execution", "a", "2026-12-24", "03:00:00"), this::err);
     assertEquals(
@@ -275,12 +277,14 @@ class JobInspectionTest extends CommandLineTest {
             "failed",
             "no more tries",
             "done",
+            "failed: no carrier",
+            "no more tries",
             "did not arrive",
             "not reached",
-            "received paid"),
+            "received paid (use 2)"),
         out()
             .lines()
-            .filter(line -> line.matches(".*  (step|sleep|event)  .*"))
+            .filter(line -> line.matches(".*  (step|failure|sleep|event)  .*"))
             .map(line -> line.replaceFirst(".*  ", ""))
             .toList());
   }
@@ -322,6 +326,10 @@ class JobInspectionTest extends CommandLineTest {
         this::err);
     assertEquals("POST " + path + " {\"name\":\"ok\"}", requests.getLast());
     assertTrue(out().contains("keeps its first value"), this::out);
+    responses.put("POST /jobs/a/events", "{\"applied\":false}");
+    assertEquals(0, runInNewYork("jobs", "send-event", "a", "ok", "--id", "e1"), this::err);
+    assertEquals("POST /jobs/a/events {\"name\":\"ok\",\"id\":\"e1\"}", requests.getLast());
+    assertTrue(out().contains("with the ID \"e1\" was sent before"), this::out);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptDiagnostics;
 import io.scheduleddb.api.delivery.AttemptOutput;
@@ -22,6 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Samples of the commands for leases, with every field set.
@@ -172,7 +175,20 @@ final class LeaseSamples {
             job,
             "sync",
             List.of("a"),
-            ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1)));
+            ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1),
+            null));
+    all.put(
+        "create-unique-children",
+        new JobCommand.CreateChildren(
+            id,
+            job,
+            "sync",
+            List.of("a"),
+            ((JobCommand.CreateJobs) all.get("create-jobs")).jobs().subList(0, 1),
+            new KeyBinding(
+                new TreeSet<>(List.of("mail")),
+                new TreeMap<>(Map.of("team", "billing")),
+                new TreeSet<>())));
     all.put("retry-job-bulk", new ManualRunCommand.RetryJob(job, null, List.of(), true, List.of()));
     all.put(
         "retry-job-only", new ManualRunCommand.RetryJob(job, null, List.of(), true, List.of(time)));

@@ -42,7 +42,8 @@ class UpgradedWaitsTest {
       workers.report(first, new LeaseReport.Sleep("trial", Duration.ofSeconds(10), null));
 
       simulation.format = LogFormat.NEWEST;
-      simulation.apply(new ManualRunCommand.SendEvent(first.job(), first.due(), "paid", "true", null));
+      simulation.apply(
+          new ManualRunCommand.SendEvent(first.job(), first.due(), "paid", "true", null));
       workers.advance(9);
       assertEquals(List.of(), workers.poll(POLL));
       workers.advance(2);

@@ -29,13 +29,15 @@ final class Purge {
       ORDER BY updated_at, number LIMIT ?4\
       """;
 
-  /// Selects the deleted jobs, except those whose descendants are still being cancelled. That
-  /// operation reads the job's records; see `ExecutionNote.CANCELLATION_PREFIX`.
+  /// Selects the deleted jobs, except those whose descendants or followers are still being ended.
+  /// Those operations read the job's records; see `ExecutionNote.CANCELLATION_PREFIX`.
   private static final String DELETED =
       """
       SELECT number FROM deleted_job
       WHERE NOT EXISTS (SELECT 1 FROM execution_input
         WHERE job = number AND due = 0 AND name > '!cancelling:' AND name < '!cancelling:~')
+      AND NOT EXISTS (SELECT 1 FROM execution_input
+        WHERE job = number AND due = 0 AND name > '!follower:' AND name < '!follower:~')
       ORDER BY number LIMIT ?\
       """;
 

@@ -31,13 +31,19 @@ const MIN_OPEN_MS = 300 * 86_400_000;
 const callOf = ({ kind, name }, suffix) =>
   kind === 'sleep' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : undefined;
 
-/** @type {(steps: LoadedStep[]) => Try[][]} the calls with a failed try */
+/** @type {(step: LoadedStep) => {reason: unknown}|undefined} a failed try, or the final failure of a plain step */
+function failureOf({ kind, result }) {
+  const value = Object(result);
+  return kind === 'failure' && typeof value.reason === 'string' ? value : value[FAILED];
+}
+
+/** @type {(steps: LoadedStep[]) => Try[][]} the calls with a failed try or a final failure */
 export function failedTries(steps) {
   const byKey = new Map(steps.map(step => [`${step.kind} ${step.use} ${step.name}`, step]));
   /** @type {Map<string, Try[][]>} */
   const byName = new Map();
-  for (const step of steps.filter(({ kind }) => kind === 'step')) {
-    const failure = Object(step.result)[FAILED];
+  for (const step of steps.filter(({ kind }) => kind === 'step' || kind === 'failure')) {
+    const failure = failureOf(step);
     const [backoff, givenUp] = failure || step.resultJson === undefined
       ? [byKey.get(`sleep ${step.use} ${step.name}${BACKOFF}`), byKey.get(`step ${step.use} ${step.name}${GIVEN_UP}`)]
       : [];
@@ -57,11 +63,17 @@ export function keptEvents(steps, execution) {
     && Date.parse(step.until ?? '') > Date.parse(execution.scheduled_at) + MIN_OPEN_MS);
 }
 
+/** @type {(steps: LoadedStep[]) => LoadedStep[]} */
+export const receivedEvents = steps => steps.filter(step => step.kind === 'event' && step.done && !step.timed_out);
+
 /** @type {(choice: Choice, steps: LoadedStep[], kept: LoadedStep[]) => LoadedStep|undefined} */
 function winnerOf({ deadline, events, decision }, steps, kept) {
   if (decision?.resultJson !== undefined) {
-    const { event } = Object(decision.result);
-    return event === null ? deadline : steps.findLast(step => step.kind === 'event' && step.name === event);
+    const { event, use } = Object(decision.result);
+    // A decision omits the use of a name's first value.
+    return event === null
+      ? deadline
+      : receivedEvents(steps).find(step => step.name === event && (!use || step.use === use));
   }
   // An event that another call has opened may be in this call's list too, or not.
   const others = kept.filter(event =>

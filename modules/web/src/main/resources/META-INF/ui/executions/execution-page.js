@@ -15,7 +15,7 @@ import { executionPath, jobLink, jobPath, query, queuePath } from '../lib/links.
 import { useData } from '../lib/use-data.js';
 import { Waterfall } from '../waterfall/waterfall.js';
 import { AttemptDetails, traceOf } from './attempts.js';
-import { awaitedOf } from './calls.js';
+import { awaitedOf, receivedEvents } from './calls.js';
 import { loadChildren, loadExecution, loadSteps } from './execution-api.js';
 import { describeWait } from './execution-table.js';
 import { LeasePanel, loadLeases } from './leases.js';
@@ -118,6 +118,7 @@ function Actions({ execution, steps, can, onChange }) {
     toast('The retry was started.');
   };
   const wake = () => confirmWake(execution, onChange, undecided.map(choice => choice.name));
+  const send = () => confirmEvent(execution, events, receivedEvents(steps).map(event => event.name), onChange);
   const repeat = () => confirmRedelivery(execution, can, onChange);
   const repair = () => confirmChildRepair(execution, failedChildren, onChange);
   const cancel = () => confirmAction({
@@ -136,7 +137,7 @@ function Actions({ execution, steps, can, onChange }) {
   return html`
     ${can.trigger && state === 'retrying' && html`<${ActionButton} class="first" run=${retry}>Retry now<//>`}
     ${can.trigger && events.length > 0 && html`
-      <${ActionButton} run=${() => confirmEvent(execution, events, onChange)}>Send event<//>`}
+      <${ActionButton} run=${send}>Send event<//>`}
     ${can.trigger && isSleeping && html`<${ActionButton} run=${wake}>End sleep<//>`}
     ${can.trigger && failedChildren > 0 && html`
       <${ActionButton} class="first" run=${repair}>${childRepairLabel(failedChildren)}<//>`}

@@ -23,6 +23,7 @@ const WAITING_REASONS = {
   queue: 'Waiting for its turn in the queue',
   worker: 'Waiting for a worker',
   earlier_execution: 'Waiting for an earlier execution to finish',
+  unique_key: 'Waiting for the outcome of the job that held its unique key',
   job_paused: 'The job is paused',
   deliveries_paused: 'Deliveries are paused',
   capacity: 'Waiting for delivery capacity',

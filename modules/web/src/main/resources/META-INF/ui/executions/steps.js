@@ -22,29 +22,41 @@ export const unsuccessfulChildren = ({ total = 0, completed = 0, open = 0, timed
 /** @type {(use?: number) => string} */
 export const useSuffix = use => use ? ` (use ${use})` : '';
 
-/** @type {(execution: Api.ExecutionDetails, awaited: string[], onChange: () => void) => Promise<void>} */
-export const confirmEvent = ({ job_id: id, scheduled_at: at }, awaited, onChange) => confirmAction({
+/**
+ * @param {Api.ExecutionDetails} execution
+ * @param {string[]} awaited the names of the events that it waits for
+ * @param {string[]} received the names that have a value
+ * @param {() => void} onChange
+ */
+export const confirmEvent = ({ job_id: id, scheduled_at: at }, awaited, received, onChange) => confirmAction({
   title: 'Send an event',
   text: 'The handler continues with this value. It can\'t be changed afterward.',
   inputs: [
     { label: 'Name', value: awaited.length === 1 ? awaited[0] : '', required: true, hint: 'Waits for', choices: awaited },
     { label: 'Value (JSON)', multiline: true, rows: 4, class: 'mono' },
+    { label: 'ID (optional)', maxlength: 128, hint: 'Needed if the handler waits for several events with this name.' },
   ],
   action: 'Send event',
-  caution: (chosen, value) => [
+  caution: (chosen, value, eventId) => [
     !awaited.includes(chosen) && `The execution isn't waiting for "${chosen}", so it will keep waiting.`,
+    received.includes(chosen) && !eventId && `"${chosen}" already has a value, so an event without an ID is ignored.`,
     !value.trim() && 'Without a value, the handler receives null, also in every retry.',
   ].filter(Boolean).join(' '),
-  run: async (chosen, value) => {
+  run: async (chosen, value, eventId) => {
     const json = value.trim() || 'null';
     try {
       JSON.parse(json);
     } catch {
       throw new Error('The value isn\'t valid JSON. Put text in double quotes.');
     }
-    const body = objectText([['name', JSON.stringify(chosen)], ['value', json]]);
+    /** @type {[string, string][]} */
+    const identity = eventId ? [['id', JSON.stringify(eventId)]] : [];
+    const body = objectText([['name', JSON.stringify(chosen)], ['value', json], ...identity]);
     const { applied } = await post(`${executionPath(id, at)}/events`, body).finally(onChange);
-    toast(applied ? 'The event was sent.' : 'The event was sent before, and keeps its first value.');
+    const repeated = eventId
+      ? 'An event with this ID was sent before. Nothing changed.'
+      : 'The event was sent before, and keeps its first value.';
+    toast(applied ? 'The event was sent.' : repeated);
   },
 });
 

@@ -26,7 +26,8 @@ final class QueuedEventsTest {
   }
 
   private static String body(String id, int value) {
-    return "{'name':'paid','value':%d%s}".formatted(value, id.isEmpty() ? "" : ",'id':'" + id + "'");
+    return "{'name':'paid','value':%d%s}"
+        .formatted(value, id.isEmpty() ? "" : ",'id':'" + id + "'");
   }
 
   /// Returns `applied` and the stored value.

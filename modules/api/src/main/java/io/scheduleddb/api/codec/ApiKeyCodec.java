@@ -42,6 +42,21 @@ public final class ApiKeyCodec {
     key.binding().namespaces().forEach(namespace -> out.maybeText(10, namespace));
   }
 
+  /// Writes which jobs a key covers within a namespace.
+  public static void writeBinding(ProtoWriter out, KeyBinding binding) {
+    binding.queues().forEach(queue -> out.maybeText(1, queue));
+    binding
+        .labels()
+        .forEach((name, text) -> out.message(2, new NamedText(name, text), NamedText::write));
+  }
+
+  public static KeyBinding readBinding(ProtoReader message) {
+    ProtoFields in = message.fields();
+    TreeMap<String, String> labels = new TreeMap<>();
+    in.messages(2, NamedText::read).forEach(label -> labels.put(label.name(), label.text()));
+    return new KeyBinding(new TreeSet<>(in.all(1, ProtoReader::text)), labels, new TreeSet<>());
+  }
+
   /// Returns the bit that encodes a scope. The values are explicit, because the order of the enum
   /// constants may change.
   private static int bit(Scope scope) {

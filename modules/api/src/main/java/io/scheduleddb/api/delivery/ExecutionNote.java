@@ -182,6 +182,10 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   /// are being cancelled. The history of a deleted job stays until they are gone.
   public static final String CANCELLATION_PREFIX = "!cancelling:";
 
+  /// Begins the keys of the notes that a job has, at the epoch, for the children that wait for its
+  /// outcome. They also keep the history of a deleted job.
+  public static final String FOLLOWER_PREFIX = "!follower:";
+
   private static <T> ExecutionNote<T> declare(String key, NoteType<T> type, Lifetime lifetime) {
     ExecutionNote<T> note = new ExecutionNote<>(key, type, lifetime);
     DECLARED.add(note);

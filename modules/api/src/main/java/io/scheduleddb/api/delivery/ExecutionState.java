@@ -23,6 +23,7 @@ public sealed interface ExecutionState {
     /// execution keeps this state while it is suspended, because its attempt is still in progress.
     LEASED(3),
     /// Set aside by a pause of its job. It doesn't block an execution that is triggered meanwhile.
+    /// A child that takes the outcome of its unique key's holder also has this state.
     HELD(4);
 
     private static final Untimed[] ALL = values();

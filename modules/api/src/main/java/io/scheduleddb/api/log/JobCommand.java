@@ -1,6 +1,8 @@
 package io.scheduleddb.api.log;
 
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.access.KeyBinding;
+import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
@@ -209,8 +211,14 @@ public sealed interface JobCommand extends Command {
   /// Adds the jobs whose keys are new to a group of a leased execution: all of them, or none.
   ///
   /// @param jobs one for each key. The state machine assigns their IDs
+  /// @param caller the jobs whose outcomes the children may take; null if none has a unique key
   record CreateChildren(
-      LeaseId lease, JobId parent, String group, List<String> keys, List<CreateJob> jobs)
+      LeaseId lease,
+      JobId parent,
+      String group,
+      List<String> keys,
+      List<CreateJob> jobs,
+      @Nullable KeyBinding caller)
       implements JobCommand, ClientCommand<Reply.ChildrenCreated>, StoringCommand {
     public CreateChildren {
       keys = List.copyOf(keys);
@@ -265,6 +273,7 @@ public sealed interface JobCommand extends Command {
                   out.text(3, it.group());
                   it.keys().forEach(key -> out.maybeText(4, key));
                   out.messages(5, it.jobs(), Types::writeCreate);
+                  out.maybeMessage(6, it.caller(), ApiKeyCodec::writeBinding);
                 })
                 .read(in ->
                     new CreateChildren(
@@ -272,8 +281,12 @@ public sealed interface JobCommand extends Command {
                         new JobId(in.text(2)),
                         in.text(3),
                         in.all(4, ProtoReader::text),
-                        in.messages(5, Types::readCreate)))
-                .since(it -> format(it.jobs()))
+                        in.messages(5, Types::readCreate),
+                        in.maybeMessage(6, ApiKeyCodec::readBinding)))
+                .since(it ->
+                    it.caller() == null
+                        ? format(it.jobs())
+                        : Math.max(format(it.jobs()), LogFormat.VERSION_2_0))
                 .auditSubject(it -> it.parent().value())
                 .takesNoLock()
                 .stores(it -> it.jobs().stream().mapToInt(Command::weight).sum())

@@ -3,6 +3,7 @@ package io.scheduleddb.api.service;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ public sealed interface Obstacle {
     QUEUE,
     DELIVERIES_PAUSED,
     EARLIER_EXECUTION,
+    UNIQUE_KEY,
     /// A limit of the node, the namespace or the receiver.
     CAPACITY,
     WORKER;
@@ -45,6 +47,9 @@ public sealed interface Obstacle {
 
   /// Another execution of the job must end first.
   record EarlierExecution() implements Obstacle {}
+
+  /// It is a child that takes the outcome of the job that held its unique key.
+  record UniqueKey(JobId holder) implements Obstacle {}
 
   record DeliveriesPaused(DeliveryState.Paused pause) implements Obstacle {}
 
@@ -85,6 +90,7 @@ public sealed interface Obstacle {
       case JobPaused _ -> Kind.JOB_PAUSED;
       case EarlierExecution _ -> Kind.EARLIER_EXECUTION;
       case DeliveriesPaused _ -> Kind.DELIVERIES_PAUSED;
+      case UniqueKey _ -> Kind.UNIQUE_KEY;
       case DiskFull _, QuotaReached _, Capacity _ -> Kind.CAPACITY;
       case QueuePaused _, Throttled _, ConcurrencyReached _, RateReached _, Key _, Turn _ ->
           Kind.QUEUE;

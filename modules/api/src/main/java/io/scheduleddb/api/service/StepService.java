@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -24,8 +25,20 @@ public interface StepService {
   ///
   /// @param namespace the namespace in which the caller may create jobs
   /// @param drafts the jobs by key, without IDs
+  default Reply.ChildrenCreated createChildren(
+      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
+    return createChildren(token, namespace, group, drafts, KeyBinding.NONE);
+  }
+
+  /// Adds jobs to a group for a caller that may be restricted.
+  ///
+  /// @param caller the jobs whose outcomes a child with a unique key may take
   Reply.ChildrenCreated createChildren(
-      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts);
+      String token,
+      NamespaceName namespace,
+      String group,
+      SequencedMap<String, JobDraft> drafts,
+      KeyBinding caller);
 
   /// Returns the children of an open lease's group, in the order of creation. A page with large
   /// results has fewer than `limit`.
@@ -45,7 +58,12 @@ public interface StepService {
   /// @param due null for the execution of a one-time job
   /// @param eventId null for the only value of the name
   Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected);
+      JobId id,
+      @Nullable Instant due,
+      String name,
+      String value,
+      @Nullable String eventId,
+      Precondition expected);
 
   /// Returns when an execution with steps or suspensions first started, or null for any other.
   ///

@@ -31,7 +31,10 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
     /// Finds out whether a group with the default timeout is stuck.
     CHECK_GROUP(-1_000_000),
     /// Applies the execution's pause, key and restarts to its descendants.
-    UPDATE_CHILDREN(-2_000_000);
+    UPDATE_CHILDREN(-2_000_000),
+    /// Ends the children that follow a job which holds their unique key. It belongs to that job,
+    /// and to none of its executions.
+    END_FOLLOWERS(-3_000_000);
 
     private final long graph;
 

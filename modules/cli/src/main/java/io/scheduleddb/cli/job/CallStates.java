@@ -13,7 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the steps and waits of `tryStep` and `waitForAny` whose stored state would mislead: a
-/// failed try is a step that is done, and a wait that has lost stays open.
+/// failed try is a step that is done, and a wait that has lost stays open. The final failure of a
+/// plain step is described like a last try.
 final class CallStates {
   private static final int MAX_REASON_LENGTH = 80;
 
@@ -48,10 +49,12 @@ final class CallStates {
         if (is(step, "step")) {
           states.put(step, "no more tries");
         }
-      } else if (is(step, "step")) {
-        if (JsonFields.object(step, "result").get(CallConventions.FAILED)
-            instanceof JsonObject failure) {
-          String reason = JsonFields.text(failure, "reason");
+      } else if (is(step, "step") || is(step, "failure")) {
+        JsonObject result = JsonFields.object(step, "result");
+        JsonObject failure =
+            is(step, "failure") ? result : JsonFields.object(result, CallConventions.FAILED);
+        if (failure.get("reason") instanceof JsonString text) {
+          String reason = text.getString();
           states.put(step, "failed: " + JobListing.truncate(reason, MAX_REASON_LENGTH));
         }
         if (states.containsKey(step) || !step.containsKey("result")) {
@@ -98,7 +101,11 @@ final class CallStates {
       states.put(
           decision,
           value.get("event") instanceof JsonString event
-              ? "received " + event.getString()
+              ? "received "
+                  + event.getString()
+                  + (value.containsKey("use")
+                      ? " (use " + JsonFields.number(value, "use") + ")"
+                      : "")
               : "timed out");
     }
     if (!JsonFields.isTrue(deadline, "done")) {

@@ -64,7 +64,7 @@ final class StepTable {
         + (step.containsKey("use") ? " (use " + JsonFields.number(step, "use") + ")" : "");
   }
 
-  /// A failure is stored only when the next wait begins, so its duration is unknown.
+  /// A failure is stored only when the handler continues, so its duration is unknown.
   private static boolean isFailure(JsonObject step) {
     return JsonFields.text(step, "kind").equals("failure");
   }

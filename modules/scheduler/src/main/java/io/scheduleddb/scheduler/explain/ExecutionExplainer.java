@@ -245,6 +245,7 @@ public final class ExecutionExplainer {
             reasons.add(
                 isParent ? Reason.of(Code.PAUSED, text) : withJobReason(Code.PAUSED, text, job));
         case Obstacle.EarlierExecution _ -> reasons.add(Reason.of(Code.OVERLAP, text));
+        case Obstacle.UniqueKey _ -> reasons.add(Reason.of(Code.UNIQUE_KEY, text));
         case Obstacle.DiskFull(Instant since) -> reasons.add(storageHold(since));
         case Obstacle.Capacity _ -> delivering(job, entry, reasons);
         case Obstacle.DeliveriesPaused _, Obstacle.Predecessors _ -> {} // The callers report these.

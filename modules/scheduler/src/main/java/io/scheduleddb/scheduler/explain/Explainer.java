@@ -17,6 +17,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.SchedulePeriods;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
+import io.scheduleddb.scheduler.step.HolderLink;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
@@ -94,7 +95,7 @@ public final class Explainer {
               : Verdict.NOT_DUE;
     }
     Uniqueness unique = job.spec().policies().unique();
-    if (unique != null) {
+    if (unique != null && HolderLink.of(reader.notes(), job) == null) {
       addUniqueKey(job, unique, now, reasons);
     }
     Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;

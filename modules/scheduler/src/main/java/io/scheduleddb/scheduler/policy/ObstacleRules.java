@@ -14,6 +14,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.HolderLink;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +36,13 @@ public record ObstacleRules(JobStore.Reader reader, Instant now) {
     Job job = reader.job(entry.job());
     boolean isPaused = job != null && job.status() == JobStatus.PAUSED;
     return switch (entry.state()) {
-      case ExecutionState.Untimed.HELD -> List.of(new Obstacle.JobPaused(!isPaused));
+      case ExecutionState.Untimed.HELD -> {
+        HolderLink holder = job == null ? null : HolderLink.of(reader.notes(), job);
+        yield List.of(
+            holder == null
+                ? new Obstacle.JobPaused(!isPaused)
+                : new Obstacle.UniqueKey(holder.id()));
+      }
       case ExecutionState.Untimed.PARKED ->
           List.of(isPaused ? new Obstacle.JobPaused(false) : new Obstacle.EarlierExecution());
       case ExecutionState.Untimed.QUEUED, ExecutionState.Untimed.LEASED -> inQueue(job, entry);

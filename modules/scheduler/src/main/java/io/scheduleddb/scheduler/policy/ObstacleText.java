@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.policy;
 import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.ResumableHandlers;
@@ -30,6 +31,8 @@ public final class ObstacleText {
       case Obstacle.JobPaused(boolean isParent) ->
           (isParent ? "its parent" : "the job") + " to be resumed";
       case Obstacle.EarlierExecution _ -> "an earlier execution to end";
+      case Obstacle.UniqueKey(JobId holder) ->
+          "the outcome of job \"" + holder.name() + "\", which held its unique_key";
       case Obstacle.DeliveriesPaused _ -> "deliveries to be resumed";
       case Obstacle.DiskFull _ -> "free disk space";
       case Obstacle.QueuePaused(Queue queue) ->

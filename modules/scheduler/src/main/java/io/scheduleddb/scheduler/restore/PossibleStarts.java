@@ -19,6 +19,7 @@ import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.policy.PauseRules;
+import io.scheduleddb.scheduler.step.HolderLink;
 import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
@@ -44,7 +45,10 @@ record PossibleStarts(
       return false;
     }
     QueueTicket ticket = store.queues().ticket(entry.job(), entry.due());
-    if (isHeld(job, entry) || !(wasRunning(job, entry, ticket) || couldStart(job, entry, ticket))) {
+    if (isHeld(job, entry)
+        || !(wasRunning(job, entry, ticket)
+            || couldStart(job, entry, ticket)
+            || couldFollow(job))) {
       return false;
     }
     store.notes().putNote(entry.job(), entry.due(), ExecutionNote.SELECTED_BY_RESTORE, true);
@@ -107,6 +111,14 @@ record PossibleStarts(
         && !PauseRules.stops(job, entry, store.notes())
         && !ParentRules.isBlocked(job, entry, store.notes())
         && ((ticket != null && ticket.stage().hasKey()) || !isKeyTaken(job));
+  }
+
+  /// Returns whether a job is a child that could have taken the outcome of its key's holder.
+  private boolean couldFollow(Job job) {
+    HolderLink holder = HolderLink.of(store.notes(), job);
+    return holder != null
+        && OpenExecutions.of(store, holder.job()).stream()
+            .anyMatch(entry -> isSelected(entry.job(), entry.due()));
   }
 
   private boolean waitsForEarlier(Job job, SlotEntry entry) {

@@ -28,7 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends one event, and finds its execution if the request names only a job.
 record EventSender(
-    CommandClient commandClient, JobId id, String name, String value, @Nullable String eventId, Precondition expected) {
+    CommandClient commandClient,
+    JobId id,
+    String name,
+    String value,
+    @Nullable String eventId,
+    Precondition expected) {
   /// The most open executions of a job among which the recipient is searched.
   private static final int MAX_CANDIDATES = 100;
 
@@ -42,9 +47,7 @@ record EventSender(
     }
     StepRecords records = records(sent.job(), execution);
     String stored =
-        records == null || records.state().isCompleted
-            ? null
-            : records.events(name).value(eventId);
+        records == null || records.state().isCompleted ? null : records.events(name).value(eventId);
     return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored), List.of());
   }
 

@@ -12,6 +12,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.statemachine.CommandChecks;
+import io.scheduleddb.scheduler.step.HolderLink;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,10 +75,12 @@ final class RedeliverySelection {
         && (holder == null || holder.number() == job.number());
   }
 
-  /// Of several finished jobs with one key, the first that is redelivered takes it.
+  /// Of several finished jobs with one key, the first that is redelivered takes it. A child that
+  /// has followed another job leaves it to that one.
   private boolean takesUniqueKey(Job job) {
     Uniqueness unique = job.spec().policies().unique();
     return unique == null
+        || HolderLink.of(reader.notes(), job) != null
         || keyHolders.computeIfAbsent(job.id().namespace() + "/" + unique.key(), _ -> job.number())
             == job.number();
   }

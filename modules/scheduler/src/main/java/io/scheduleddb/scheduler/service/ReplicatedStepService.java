@@ -9,6 +9,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -85,7 +86,11 @@ public record ReplicatedStepService(
 
   @Override
   public Reply.ChildrenCreated createChildren(
-      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
+      String token,
+      NamespaceName namespace,
+      String group,
+      SequencedMap<String, JobDraft> drafts,
+      KeyBinding caller) {
     LeaseId lease = openLease(token);
     Job job = job(lease);
     JobSpec spec = job.spec();
@@ -118,8 +123,10 @@ public record ReplicatedStepService(
         ScopedValue.where(Tracing.CREATOR, Optional.ofNullable(traces.context(job, lease)))
             .call(() -> jobs.commands(children));
     jobs.checkCapacityForChildren(added.size());
+    boolean hasKeys = creates.stream().anyMatch(each -> each.spec().policies().unique() != null);
     return commandClient.submit(
-        new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
+        new JobCommand.CreateChildren(
+            lease, parent, group, List.copyOf(drafts.keySet()), creates, hasKeys ? caller : null));
   }
 
   /// Gives a child its parent's priority and key, unless it has its own. A key that orders its jobs
@@ -159,7 +166,12 @@ public record ReplicatedStepService(
 
   @Override
   public Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected) {
+      JobId id,
+      @Nullable Instant due,
+      String name,
+      String value,
+      @Nullable String eventId,
+      Precondition expected) {
     int bytes = Utf8Text.size(value);
     if (bytes > StepLimits.MAX_VALUE_BYTES) {
       throw new ProblemException(

@@ -5,6 +5,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Sha256;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -37,6 +38,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -96,12 +98,16 @@ final class ChildCreation {
       int depth = own == null ? 1 : own.depth() + 1;
       List<ParentLink.Ancestor> ancestors =
           own != null && context.has(LogFeature.OPEN_DESCENDANTS) ? own.lineage() : List.of();
+      KeyBinding caller = Objects.requireNonNullElse(command.caller(), KeyBinding.NONE);
+      if (command.caller() != null) {
+        ChildKeys.admit(added.values(), steps.job(), caller, context);
+      }
       admit(added.values(), depth, ancestors.size(), steps);
       list(added.keySet(), command.keys(), ids, records.children(group), context);
       boolean isHeld = GroupTimeouts.heldSince(records, context) != null;
       added.forEach((index, spec) -> {
         String key = command.keys().get(index);
-        Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
+        Job child = ChildKeys.store(command.jobs().get(index).with(spec), caller, context);
         ParentLink link =
             new ParentLink(
                 records.job(),

@@ -12,6 +12,8 @@ import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.ChildList;
 import io.scheduleddb.scheduler.step.ChildRecord;
+import io.scheduleddb.scheduler.step.Followers;
+import io.scheduleddb.scheduler.step.HolderLink;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -30,6 +32,14 @@ final class ChildOutcomes {
   /// The records of a child's parent, and the child's group if that has changed.
   record Parent(StepRecords records, @Nullable StoredStep group) {}
 
+  /// The execution that has a child's result and error: its own, or that of its key's holder.
+  private record Source(long job, Instant due) {
+    @Nullable String result(ApplyContext context) {
+      boolean isPurged = due.equals(Instant.EPOCH) && context.writer().outcome(job, due) == null;
+      return isPurged ? AttemptOutput.OMITTED : AttemptOutputs.lastResult(job, due, context);
+    }
+  }
+
   /// Records that a job has ended or, if `outcome` is null, has been reopened.
   ///
   /// @param reason the reason for the outcome, or null
@@ -44,6 +54,14 @@ final class ChildOutcomes {
     if (link == null) {
       return null;
     }
+    HolderLink holder = outcome == null ? null : HolderLink.of(context.notes(), child);
+    if (holder != null) {
+      new Followers(holder.job()).remove(context.notes(), child.number());
+    }
+    Source source =
+        holder == null || holder.ended() == null
+            ? new Source(child.number(), due)
+            : new Source(holder.job(), holder.ended());
     StepRecords records = context.steps(link.job(), link.due());
     if (records != null && records.state().generation != link.generation()) {
       records = null;
@@ -68,10 +86,7 @@ final class ChildOutcomes {
       counted =
           step.with(step.group().current().moved(known.outcome(), outcome)).activeAt(context.now());
       records.putStep(context.notes(), counted);
-      String result =
-          outcome == Outcome.COMPLETED
-              ? AttemptOutputs.lastResult(child.number(), due, context)
-              : null;
+      String result = outcome == Outcome.COMPLETED ? source.result(context) : null;
       if (result != null || known.outcome() == Outcome.COMPLETED) {
         copy(result, link, step, records, context);
       }
@@ -82,9 +97,7 @@ final class ChildOutcomes {
               && !(step.isDone() && outcome == Outcome.CANCELLED);
       if (records.state().isOrdered && (hasFailed || known.outcome() != null)) {
         copy(
-            hasFailed
-                ? failure(child, due, Objects.requireNonNull(outcome), reason, context)
-                : null,
+            hasFailed ? failure(source, Objects.requireNonNull(outcome), reason, context) : null,
             link,
             known,
             records.children(step),
@@ -96,14 +109,14 @@ final class ChildOutcomes {
   }
 
   private static ChildList.Failure failure(
-      Job child, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
+      Source source, Outcome outcome, @Nullable String reason, ApplyContext context) {
     String error =
         outcome == Outcome.CANCELLED && reason != null
             ? reason
-            : AttemptOutputs.lastError(child.number(), due, context);
+            : AttemptOutputs.lastError(source.job(), source.due(), context);
     return new ChildList.Failure(
         error != null ? error : Objects.requireNonNullElse(reason, outcome.text()),
-        AttemptOutputs.lastResult(child.number(), due, context));
+        AttemptOutputs.lastResult(source.job(), source.due(), context));
   }
 
   /// Replaces the failure of a child, unless the parent may have seen it.

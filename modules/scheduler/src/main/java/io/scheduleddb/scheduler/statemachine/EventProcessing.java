@@ -18,7 +18,8 @@ final class EventProcessing {
           NotificationTransitions::ended,
           HealthTransitions::ended,
           DependencyTransitions::ended,
-          StepTransitions::ended);
+          StepTransitions::ended,
+          FollowerOutcomes::ended);
 
   private EventProcessing() {}
 

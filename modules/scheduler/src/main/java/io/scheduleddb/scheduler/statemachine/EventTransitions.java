@@ -82,11 +82,7 @@ final class EventTransitions {
       state.hasOnlyEvents = !state.hasSteps();
       step =
           StoredStep.of(
-              name,
-              StoredStep.Kind.EVENT,
-              LeasedSteps.countStep(state),
-              attempt,
-              context.now());
+              name, StoredStep.Kind.EVENT, LeasedSteps.countStep(state), attempt, context.now());
     }
     int bytes = Utf8Text.size(event.value());
     LeasedSteps.countValue(state, bytes);

@@ -46,8 +46,9 @@ final class GroupCheck {
     this.context = context;
   }
 
-  void visit(Job child, ParentLink link, Instant due) {
-    SlotEntry entry = context.entry(child, due);
+  /// @param child a child, or the job that it follows
+  void visit(Job child, ParentLink link) {
+    SlotEntry entry = context.open(child.number()).first();
     if (entry != null || !child.status().isFinal()) {
       QueueTicket ticket = entry != null && entry.state() == QUEUED ? context.ticket(entry) : null;
       QueueTicket.Work work = ticket == null ? null : ticket.work();

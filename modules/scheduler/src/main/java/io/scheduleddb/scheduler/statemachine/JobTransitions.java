@@ -120,6 +120,7 @@ final class JobTransitions {
     }
     List<SlotEntry> open = context.entries(job);
     StepTransitions.deleting(job, open, context);
+    FollowerOutcomes.losingKey(job, context);
     for (SlotEntry entry : open) {
       context.effects().add(new Inbox.Message.Removed(entry));
       QueueTicketTransitions.leave(entry, context);

@@ -96,7 +96,8 @@ final class KeyDeadlock {
         records.children(group).after("", Math.max(0, MAX_READS - reads)).iterator();
     while (children.hasNext() && ++reads <= MAX_READS) {
       ChildResult child = children.next();
-      Job job = child.outcome() == null ? context.writer().job(child.id()) : null;
+      Job own = child.outcome() == null ? context.writer().job(child.id()) : null;
+      Job job = own == null ? null : FollowerOutcomes.working(own, context);
       QueueTicket ticket =
           job != null && job.spec().schedule() instanceof Schedule.Once once
               ? context.writer().queues().ticket(job.number(), once.due())

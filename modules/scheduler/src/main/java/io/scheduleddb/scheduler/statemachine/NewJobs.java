@@ -39,6 +39,32 @@ final class NewJobs {
   /// Stores a new job, which has no execution if it is a marker.
   static Reply.Stored store(
       JobCommand.CreateJob create, DeclarationState declaration, ApplyContext context) {
+    Job job = insert(create, declaration, context);
+    if (declaration == DeclarationState.MARKER) {
+      return new Reply.Stored(job, true);
+    }
+    Instant first = job.nextDue();
+    UniqueJobs.take(job, context);
+    if (first != null && !create.isPaused()) {
+      schedule(job, first, context);
+    }
+    if (create.idempotencyKey() != null) {
+      IdempotencyTransitions.put(
+          create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
+    }
+    context.counts().expect(job);
+    return new Reply.Stored(job, true);
+  }
+
+  /// Stores a new job that doesn't take its unique key. The caller opens its execution.
+  static Job storeIdle(JobCommand.CreateJob create, ApplyContext context) {
+    Job job = insert(create, DeclarationState.NONE, context);
+    context.counts().expect(job);
+    return job;
+  }
+
+  private static Job insert(
+      JobCommand.CreateJob create, DeclarationState declaration, ApplyContext context) {
     boolean hasEnded = declaration == DeclarationState.MARKER;
     // For a one-time job, `completed` would claim a delivery.
     JobStatus ended =
@@ -63,19 +89,7 @@ final class NewJobs {
             declaration);
     IdOrigin origin = RequestRecords.areBounded(context) ? create.idOrigin() : IdOrigin.CALLER;
     context.writer().insert(job, origin.stored(create.fingerprint()));
-    if (hasEnded) {
-      return new Reply.Stored(job, true);
-    }
-    UniqueJobs.take(job, context);
-    if (first != null && !create.isPaused()) {
-      schedule(job, first, context);
-    }
-    if (create.idempotencyKey() != null) {
-      IdempotencyTransitions.put(
-          create.idempotencyKey(), new KeyUse(job.number(), create.fingerprint()), context);
-    }
-    context.counts().expect(job);
-    return new Reply.Stored(job, true);
+    return job;
   }
 
   private static void schedule(Job job, Instant first, ApplyContext context) {

@@ -36,6 +36,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
+import io.scheduleddb.scheduler.step.HolderLink;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -211,8 +212,11 @@ final class PausedExecutions {
     context.executions().move(job, entry, HELD);
   }
 
-  /// Starts the held executions of a job that has been resumed.
+  /// Starts the held executions of a job that has been resumed, unless it is a follower.
   static void resume(Job job, ApplyContext context) {
+    if (HolderLink.of(context.notes(), job) != null) {
+      return;
+    }
     for (SlotEntry entry : context.open(job.number()).in(HELD).stream().toList()) {
       Instant notBefore = context.note(entry, ExecutionNote.NOT_BEFORE);
       context.putNote(entry, ExecutionNote.NOT_BEFORE, null);

@@ -44,7 +44,7 @@ final class PurgePins {
     REDELIVERY,
     /// Other jobs depend on its job, and may read its outcome.
     DEPENDENTS,
-    /// A pending operation on its steps or children reads its records.
+    /// A pending operation on its steps, children or followers reads its records.
     STEP_OPERATION,
     /// Its job has an unsent notification, which takes its details from the history.
     NOTIFICATION
@@ -154,8 +154,9 @@ final class PurgePins {
       case REDELIVERY -> outcome != Outcome.COMPLETED && servesRedelivery(job, due, outcome);
       case DEPENDENTS -> hasDependents(job);
       case STEP_OPERATION ->
-          Stream.ofNullable(context.steps(job.number(), due))
-              .anyMatch(records -> StepOperations.needRecords(records, context));
+          FollowerOutcomes.hasFollowers(job, context)
+              || Stream.ofNullable(context.steps(job.number(), due))
+                  .anyMatch(records -> StepOperations.needRecords(records, context));
       case NOTIFICATION -> notifyingJobs().contains(job.number());
     };
   }

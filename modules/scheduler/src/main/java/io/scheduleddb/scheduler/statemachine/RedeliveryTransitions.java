@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -98,13 +99,14 @@ final class RedeliveryTransitions {
 
   static Reply redeliver(ManualRunCommand.RedeliverExecutions wanted, ApplyContext context) {
     int taken = 0;
-    for (HistoryCommand.Recorded each : wanted.executions()) {
+    for (HistoryCommand.Recorded each : ChildKeys.holdersFirst(wanted.executions(), context)) {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
       if (job != null
           && same
           && !isSuperseded(job, each.due(), context)
+          && !ChildKeys.hasFailedHolder(job, context)
           && canRedeliverInBulk(job, each.due(), context)) {
         int before =
             RedeliveredSteps.reopen(each.job(), each.due(), wanted.resume(), false, context);
@@ -138,15 +140,18 @@ final class RedeliveryTransitions {
 
   /// Redelivers a finished child for its parent, together with its own failed children.
   static void redeliverChild(Job child, Instant due, ApplyContext context) {
-    if (RedeliveredSteps.conflict(child, due, false, context) == null) {
-      RedeliveredSteps.redeliverChildren(child, due, context);
+    if (RedeliveredSteps.conflict(child, due, false, context) == null
+        && ChildKeys.redeliveryConflict(child, context) == null) {
+      Job holder = ChildKeys.nextHolder(child, context);
+      if (holder == null) {
+        RedeliveredSteps.redeliverChildren(child, due, context);
+      }
       int before = RedeliveredSteps.reopen(child.number(), due, false, false, context);
       Job after = child.moved(JobStatus.PENDING, due, context.now()).because(null);
       context.writer().update(child, after);
       Instant start = Collections.max(List.of(due, context.now())).plusMillis(1);
-      context
-          .executions()
-          .open(after, due, new Cause(Origin.REDELIVERED, null, before, null), new Timed(start));
+      Cause cause = new Cause(Origin.REDELIVERED, null, before, null);
+      open(after, due, cause, new Timed(start), holder, context);
     }
   }
 
@@ -172,7 +177,7 @@ final class RedeliveryTransitions {
       return conflict;
     }
     return RedeliveryPacing.room(job, context) > 0
-        ? UniqueJobs.conflict(job.spec(), context)
+        ? ChildKeys.redeliveryConflict(job, context)
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
             "job \""
@@ -235,10 +240,26 @@ final class RedeliveryTransitions {
   /// Opens an execution that has neither an entry nor an outcome. Attempt numbers continue from any
   /// earlier attempts.
   private static Job open(Job job, Instant due, Cause cause, ApplyContext context) {
-    UniqueJobs.take(job, context);
+    Job holder = ChildKeys.nextHolder(job, context);
     Job after = revived(job, due, context);
-    context.executions().open(after, due, cause, PARKED);
+    open(after, due, cause, PARKED, holder, context);
     return after;
+  }
+
+  /// @param holder the job that a child follows instead of running, or null
+  private static void open(
+      Job job,
+      Instant due,
+      Cause cause,
+      ExecutionState state,
+      @Nullable Job holder,
+      ApplyContext context) {
+    if (holder == null) {
+      ChildKeys.take(job, context);
+      context.executions().open(job, due, cause, state);
+    } else {
+      ChildKeys.follow(job, due, cause, holder, context);
+    }
   }
 
   /// Makes a finished one-time job pending again. A finished recurring job keeps its status, but

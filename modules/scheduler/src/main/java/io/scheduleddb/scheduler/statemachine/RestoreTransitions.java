@@ -121,6 +121,7 @@ public final class RestoreTransitions {
     Job job = job(event.job(), context);
     StepTransitions.endSteps(job, event.due(), event.outcome(), context);
     var _ = ChildOutcomes.changed(job, event.due(), event.outcome(), event.reason(), context);
+    FollowerOutcomes.ended(event, context);
     if (job.spec().schedule().recurring() && context.dependencies().mayBeInUse()) {
       DependentRun run =
           event.concluded() ? context.dependencies().run(job.number(), event.due()) : null;

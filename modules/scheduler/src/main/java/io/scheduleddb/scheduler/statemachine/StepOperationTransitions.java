@@ -37,9 +37,12 @@ final class StepOperationTransitions {
     while (context.events().workUnits > 0) {
       context.events().workUnits--;
       Long next =
-          key.kind() == StepOperation.Kind.DELETE_OBSOLETE_STEPS
-              ? deleteObsoleteSteps(operation, context)
-              : visitChild(operation, cursor, check, context);
+          switch (key.kind()) {
+            case DELETE_OBSOLETE_STEPS -> deleteObsoleteSteps(operation, context);
+            case END_FOLLOWERS -> FollowerOutcomes.endNext(key.job(), context) ? cursor : null;
+            case CANCEL_CHILDREN, REDELIVER_CHILDREN, UPDATE_CHILDREN, CHECK_GROUP ->
+                visitChild(operation, cursor, check, context);
+          };
       if (next == null || (check != null && check.isDecided())) {
         store.remove(key);
         if (check != null) {
@@ -105,8 +108,9 @@ final class StepOperationTransitions {
                 child, link, due, PendingCancellation.of(operation), null, context);
         case REDELIVER_CHILDREN -> ChildRedelivery.redeliver(child, due, context);
         case UPDATE_CHILDREN -> ChildUpdates.update(child, link, due, context);
-        case CHECK_GROUP -> Objects.requireNonNull(check).visit(child, link, due);
-        case DELETE_OBSOLETE_STEPS ->
+        case CHECK_GROUP ->
+            Objects.requireNonNull(check).visit(FollowerOutcomes.working(child, context), link);
+        case DELETE_OBSOLETE_STEPS, END_FOLLOWERS ->
             throw new IllegalStateException("visits no child: " + operation);
       }
       context.events().publish(context);

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.step.StepOperation;
@@ -78,6 +79,15 @@ final class StepOperations {
     begin(key(Kind.DELETE_OBSOLETE_STEPS, records, null), job, records, List.of(), context);
   }
 
+  /// Begins [FollowerOutcomes].
+  static void endFollowers(Job holder, ApplyContext context) {
+    long index = context.position().index();
+    var key = new StepOperation.Key(Kind.END_FOLLOWERS, holder.number(), DependentRun.ONCE, 0);
+    begin(
+        new StepOperation(key, new StepOperation.Scope("", 0, List.of(), index), index, 0),
+        context);
+  }
+
   /// Returns whether an execution must not be purged yet. A purge would delete the records of all
   /// its children at once, and with them what the pending operations read.
   static boolean needRecords(StepRecords records, ApplyContext context) {
@@ -131,7 +141,10 @@ final class StepOperations {
             spansRestarts ? StepOperation.Scope.ALL_GENERATIONS : records.state().generation,
             groups.stream().map(StoredStep::name).toList(),
             index);
-    StepOperation operation = new StepOperation(key, scope, index, 0);
+    begin(new StepOperation(key, scope, index, 0), context);
+  }
+
+  private static void begin(StepOperation operation, ApplyContext context) {
     context.writer().stepOperations().put(operation);
     context.events().signals.add(operation.asSignal());
   }

@@ -12,6 +12,8 @@ import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -35,16 +37,22 @@ final class UniqueJobs {
   /// command, or null.
   static Reply.@Nullable Refused tooLargeHolders(
       JobCommand.CreateJobs batch, ApplyContext context) {
+    List<JobSpec> jobs = batch.jobs().stream().map(JobCommand.CreateJob::spec).toList();
+    return tooLargeHolders(jobs, "the atomic batch", "split it, or omit atomic", context);
+  }
+
+  static Reply.@Nullable Refused tooLargeHolders(
+      Collection<JobSpec> jobs, String subject, String remedy, ApplyContext context) {
     long bytes = 0;
-    for (JobCommand.CreateJob create : batch.jobs()) {
-      Job last = lastHolder(create.spec(), context);
+    for (JobSpec spec : jobs) {
+      Job last = lastHolder(spec, context);
       bytes += last == null ? 0 : last.spec().length();
       if (bytes > MAX_HOLDER_BYTES_PER_BATCH) {
         return new Reply.Refused(
             Problem.of(
                 Problem.Kind.TOO_LARGE,
-                "the unique keys of the atomic batch refer to more than %d bytes of stored jobs; split it, or omit atomic"
-                    .formatted(MAX_HOLDER_BYTES_PER_BATCH)));
+                "the unique keys of %s refer to more than %d bytes of stored jobs; %s"
+                    .formatted(subject, MAX_HOLDER_BYTES_PER_BATCH, remedy)));
       }
     }
     return null;
@@ -124,6 +132,7 @@ final class UniqueJobs {
   static void replaced(Job before, Job after, ApplyContext context) {
     if (before.spec().policies().unique() != null && after.spec().policies().unique() == null) {
       context.writer().uniqueKeys().release(after.number());
+      FollowerOutcomes.losingKey(before, context);
     } else if (!isSame(before.spec(), after.spec())) {
       take(after, context);
     }

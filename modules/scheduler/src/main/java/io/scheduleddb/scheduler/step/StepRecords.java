@@ -8,7 +8,6 @@ import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
-import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
 import java.time.Instant;

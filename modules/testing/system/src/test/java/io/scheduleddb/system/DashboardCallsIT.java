@@ -110,6 +110,8 @@ class DashboardCallsIT {
     failTry("card", 1, "declined", true);
     failTry("train", 1, "busy", false);
     step("train", 2, "42");
+    post(lease + "/step", "{'name':'bus','failure':true,'result':{'reason':'on strike'}}");
+    step("bus (failed)", 1, "null");
     step(
         "taxi", 1, "{'(failed)':{'key':'k','reason':'no driver','last':false,'delay_ms':3600000}}");
     suspend("{'name':'taxi (backoff)','delay':'1h'}");
@@ -128,6 +130,7 @@ class DashboardCallsIT {
           bad | Try 1 | busy
           asleep | Backoff
           good | Try 2 | 42
+        bad | bus | on strike
         warn | taxi | 1 try so far | open
           bad | Try 1 | no driver
           asleep | Backoff | Wakes … | open
@@ -201,6 +204,37 @@ class DashboardCallsIT {
     assertRows(
         decided.formatted("").replace("Did not arrive", "Arrived later")
             + "calm | warranty | Not finished\n");
+  }
+
+  @Test
+  void eachRoundOfALoopShowsTheEventThatItHasConsumed() throws Exception {
+    String round =
+        "{'event':'paid','use':%d,'timeout':'364d'},{'name':'answer (deadline)','use':%1$d,'delay':'1d'}";
+    begin("invoice");
+    suspend(round.formatted(1));
+    post("/jobs/invoice/events", "{'name':'paid','value':30,'id':'a'}");
+    resume();
+    step("answer (decision)", 1, "{'event':'paid'}");
+    suspend(round.formatted(2));
+
+    open().click("Send event").type("Value (JSON)", "70").confirm("Send event");
+    browser.sees("an event without an ID is ignored").type("ID (optional)", "b");
+    browser.confirm("Send event").sees("The event was sent.");
+    post("/jobs/invoice/events", "{'name':'paid','value':5,'id':'c'}");
+    resume();
+    step("answer (decision)", 2, "{'event':'paid','use':2}");
+
+    open().sees("paid (use 3)");
+    assertRows(
+        """
+        asleep | answer | paid
+          asleep | paid | 30
+          calm | Deadline | Not reached
+        asleep | answer (use 2) | paid (use 2)
+          asleep | paid (use 2) | 70
+          calm | Deadline | Not reached
+        asleep | paid (use 3) | 5
+        """);
   }
 
   @Test

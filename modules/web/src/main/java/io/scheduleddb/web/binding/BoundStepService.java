@@ -2,6 +2,7 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -35,9 +36,13 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
 
   @Override
   public Reply.ChildrenCreated createChildren(
-      String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
+      String token,
+      NamespaceName namespace,
+      String group,
+      SequencedMap<String, JobDraft> drafts,
+      KeyBinding caller) {
     jobs.requireEach(List.copyOf(drafts.values()));
-    return all.createChildren(token, namespace, group, drafts);
+    return all.createChildren(token, namespace, group, drafts, jobs.binding());
   }
 
   @Override
@@ -48,7 +53,12 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
 
   @Override
   public Event sendEvent(
-      JobId id, @Nullable Instant due, String name, String value, @Nullable String eventId, Precondition expected) {
+      JobId id,
+      @Nullable Instant due,
+      String name,
+      String value,
+      @Nullable String eventId,
+      Precondition expected) {
     return all.sendEvent(id, due, name, value, eventId, jobs.require(id, expected));
   }
 

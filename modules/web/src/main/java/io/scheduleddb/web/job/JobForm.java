@@ -221,9 +221,7 @@ public final class JobForm {
 
   /// Builds the draft of a child job, which is due now unless it has a time.
   JobDraft childDraft(FieldErrors errors) {
-    Stream.concat(
-            JobSchema.SCHEDULES.stream(),
-            Stream.of(JobSchema.ID, JobSchema.UNIQUE_KEY, JobSchema.MAX_DELAY))
+    Stream.concat(JobSchema.SCHEDULES.stream(), Stream.of(JobSchema.ID, JobSchema.MAX_DELAY))
         .filter(field -> field != JobSchema.TIMESTAMP && field != JobSchema.DELAY && isSet(field))
         .forEach(field ->
             errors.add(

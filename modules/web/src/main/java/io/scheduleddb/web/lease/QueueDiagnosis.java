@@ -167,6 +167,7 @@ public record QueueDiagnosis(
           Obstacle.Predecessors _,
           Obstacle.JobPaused _,
           Obstacle.EarlierExecution _,
+          Obstacle.UniqueKey _,
           Obstacle.Key _,
           Obstacle.Worker _,
           Obstacle.Turn _,

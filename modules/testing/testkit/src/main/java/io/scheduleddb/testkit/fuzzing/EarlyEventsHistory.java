@@ -80,7 +80,8 @@ final class EarlyEventsHistory {
       case 0, 1 -> put(id, random.nextInt(3) == 0 ? List.of(PREDECESSOR.value()) : null);
       case 2 -> client.ask(services -> services.jobs().trigger(id, null, null, null, ANY));
       case 3 -> client.ask(services -> services.pauses().pause(id, until, null, null, ANY));
-      default -> client.ask(services -> services.steps().sendEvent(id, null, event, "1", null, ANY));
+      default ->
+          client.ask(services -> services.steps().sendEvent(id, null, event, "1", null, ANY));
     }
   }
 

@@ -236,7 +236,8 @@ final class ResumableHistory {
       String value = Integer.toString(random.nextInt());
       List<SlotEntry> open = job == null ? List.of() : recorder.store().entries(job.number());
       if (!open.isEmpty()) {
-        ask(services -> services.steps().sendEvent(id, open.getFirst().due(), name, value, null, ANY));
+        ask(services ->
+            services.steps().sendEvent(id, open.getFirst().due(), name, value, null, ANY));
       }
     }
   }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Purges old data in the same order as every other store: finished jobs, the history of deleted
 /// jobs, old executions, and then old idempotency keys. Attempts are removed before their outcome,
@@ -53,8 +54,9 @@ final class MemoryPurge {
         .toList()
         .forEach(job -> finished(job, leavesDeclarationMarker.test(job)));
     for (long number : List.copyOf(tables.deleted.keySet())) {
-      String prefix = ExecutionNote.CANCELLATION_PREFIX;
-      if (writer.notes().range(number, Instant.EPOCH, prefix, prefix + '~', 1).isEmpty()) {
+      if (Stream.of(ExecutionNote.CANCELLATION_PREFIX, ExecutionNote.FOLLOWER_PREFIX)
+          .allMatch(prefix ->
+              writer.notes().range(number, Instant.EPOCH, prefix, prefix + '~', 1).isEmpty())) {
         history(number);
         take(tables.deleted, List.of(number));
       }
