@@ -18,6 +18,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.StepService.Event;
+import io.scheduleddb.api.step.CallConventions;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.step.AwaitedWaits;
@@ -77,10 +78,11 @@ record EventSender(
   /// Returns whether the last wait has timed out, or a decided `waitForAny` has left it open.
   private boolean hasStoppedWaiting(StepRecords records) {
     StoredStep last = records.events(name).last();
-    return last != null
-        && (last.isDone()
-            ? last.isExpiredEvent()
-            : AwaitedWaits.of(records).stream().noneMatch(wait -> wait.name().equals(last.name())));
+    if (last == null || last.isDone()) {
+      return last != null && last.isExpiredEvent();
+    }
+    return CallConventions.isOpenEnded(records.due(), last.until())
+        && AwaitedWaits.of(records).stream().noneMatch(wait -> wait.name().equals(last.name()));
   }
 
   /// Follows the execution if it is postponed, triggered or unblocked during the request.

@@ -223,17 +223,19 @@ class DashboardCallsIT {
     post("/jobs/invoice/events", "{'name':'paid','value':5,'id':'c'}");
     resume();
     step("answer (decision)", 2, "{'event':'paid','use':2}");
+    suspend("{'name':'warranty','delay':'30d'}");
 
-    open().sees("paid (use 3)");
+    open().sees("Wakes in");
     assertRows(
         """
         asleep | answer | paid
           asleep | paid | 30
           calm | Deadline | Not reached
-        asleep | answer (use 2) | paid (use 2)
+        asleep | answer (use 2) | paid
           asleep | paid (use 2) | 70
           calm | Deadline | Not reached
         asleep | paid (use 3) | 5
+        asleep | warranty | Wakes … | open
         """);
   }
 
