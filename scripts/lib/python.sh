@@ -7,7 +7,7 @@ export PYTHON_TOOLS="${PYTHON_TOOLS:-$PWD/target/python}"
 # The tests of steps depend on asyncio, so they also run on the oldest and the newest supported version. Each has its
 # environment in $PYTHON_TOOLS-VERSION.
 export OTHER_PYTHON_VERSIONS='3.11 3.15'
-export OTHER_PYTHON_PACKAGES='pytest=9 httpx'
+export OTHER_PYTHON_PACKAGES='pytest=9'
 
 # Succeeds if the environment exists. Otherwise reports that $1 are skipped, which is a failure if CI is set.
 has_python_tools() {

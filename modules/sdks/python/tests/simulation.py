@@ -4,12 +4,15 @@ import asyncio
 import inspect
 import json
 import selectors
+import threading
 from datetime import UTC, datetime
 from random import Random
 from unittest import mock
 
 from scheduled_db import ApiError, App, current_job
 from scheduled_db._lease import Lease
+from scheduled_db._steps.handler_pass import HandlerPass
+from scheduled_db._steps.patience import PATIENCE_SECONDS
 from scheduled_db._threads import WORK
 from scheduled_db._wire import dumps, parse_iso_duration, present
 from scheduled_db._worker.invocation import Invocation
@@ -45,8 +48,8 @@ def now():
     return asyncio.get_running_loop().time()
 
 
-def _timestamp(at=None):
-    return datetime.fromtimestamp(now() if at is None else at, UTC).isoformat(timespec="milliseconds")
+def _timestamp(at):
+    return datetime.fromtimestamp(at, UTC).isoformat(timespec="milliseconds")
 
 
 def _seconds(text):
@@ -57,7 +60,7 @@ class Execution:
     """Is the server, the transport and the worker of one handler.
 
     Args:
-        events: When each event is sent.
+        events: When each event is sent. A list of times sends several with IDs, whose values count from 1.
         faults: "crash" or "shutdown" by the number of a point. There is one before and after each effect and request.
         outage: The start and end of a time without workers.
         queued: Returns how long the next pass waits for a worker.
@@ -79,8 +82,9 @@ class Execution:
         self.random, self.queued = Random(seed), queued
         self.steps, self.marks, self.times = {}, set(), {}
         self.effects, self.requests, self.log, self.errors = [], [], [], []
-        # The lines of the attempt's log that name a background task. They aren't warnings.
-        self.background = []
+        # The steps that were stored when the execution was last suspended for more than a backoff.
+        self.before_wait = set()
+        self.lock = threading.RLock()
         self.order = self.failures = self.points = self.passes = self.leased_seconds = self.stalls = 0
         self.attempt = 1
         self.lease = self.failed_step = self.resetting_step = self.outcome = self.result = None
@@ -89,10 +93,17 @@ class Execution:
         async def call():
             return await handler(current_job())
 
+        def time_left(handler_pass, seconds, original=HandlerPass.time_left):
+            left = original(handler_pass, seconds)
+            self.stalls += seconds == PATIENCE_SECONDS and not left
+            return left
+
         app = App("simulation")
         app.task(name="flow")(call if inspect.iscoroutinefunction(handler) else lambda: handler(current_job()))
         with (
             mock.patch.object(WORK, "run", self._with_latency),
+            mock.patch.object(HandlerPass, "time_left", time_left),
+            mock.patch("scheduled_db._hooks.fixture", None),
             mock.patch("scheduled_db._worker.incidents.Incident.log"),
         ):
             run_virtually(self._run(app))
@@ -101,11 +112,12 @@ class Execution:
 
     def effect(self, name, fails=0):
         lease = current_job()._lease
-        self._point()
-        if lease is self.lease:
-            self.effects.append(name)
-            self.times.setdefault(name, now())
+        with self.lock:
             self._point()
+            if lease is self.lease:
+                self.effects.append(name)
+                self.times.setdefault(name, self.loop.now)
+                self._point()
         if self.effects.count(name) <= fails:
             raise ConnectionError(name)
         return name
@@ -136,7 +148,8 @@ class Execution:
     async def _run(self, app):
         self.loop, self.woken = asyncio.get_running_loop(), asyncio.Event()
         for name, at in self.events.items():
-            self.loop.call_at(at, self._send_event, name)
+            for number, time in enumerate(at, 1) if isinstance(at, list) else [(name, at)]:
+                self.loop.call_at(time, self._send_event, name, number, time)
         while not self.outcome:
             await asyncio.sleep(self.outage[1] - now() if self.outage[0] <= now() < self.outage[1] else 0.01)
             if seconds := self.queued():
@@ -146,11 +159,17 @@ class Execution:
                 self.outcome, self.result = "completed", report.get("result")
             elif report["action"] == "fail":
                 self._fail(report)
-            elif not any(self._begin_waits(report)):
+            elif not any(self._suspend(report)):
                 self.woken.clear()
                 if "delay" in report:
                     self.loop.call_later(0 if report["delay"] == "0s" else _seconds(report["delay"]), self.woken.set)
                 await self.woken.wait()
+
+    def _suspend(self, report):
+        names = [wait.get("name", "") for wait in report.get("waits", ())]
+        if report.get("delay") != "0s" and not all(name.endswith(" (backoff)") for name in names):
+            self.before_wait = {name for name, _ in self.steps}
+        return self._begin_waits(report)
 
     async def _run_pass(self, app):
         self.passes += 1
@@ -175,7 +194,6 @@ class Execution:
         timeout = self.loop.call_later(self.work_timeout, self._expire)
         if invocation.is_async:
             await asyncio.create_task(invocation.arun(), context=invocation.context)
-            self.stalls += bool(invocation._job._async._driver.activity.overdue)
         else:
             invocation.context.run(invocation.run, None)
         timeout.cancel()
@@ -184,7 +202,9 @@ class Execution:
 
     def notify(self, kind, token, value):
         if kind == "log":
-            (self.background if "the background task" in value else self.log).append(value)
+            self.log.append(value)
+        elif kind == "hung":
+            self.lease.stop("timeout")
         elif kind == "end":
             self._point()
             if self.lease:
@@ -203,7 +223,10 @@ class Execution:
             self.outcome = "failed"
 
     def send(self, method, path, body, **options):
-        [report] = json.loads(dumps(body))["reports"]
+        with self.lock:
+            return self._answer(*json.loads(dumps(body))["reports"])
+
+    def _answer(self, report):
         self._point()
         if not self.lease or report["token"] != self.lease.token:
             raise ApiError({"status": 409, "type": "/problems/lease-ended", "detail": "the lease has ended"})
@@ -217,14 +240,14 @@ class Execution:
 
     def _entry(self, name, use, kind):
         new = {"name": name, "use": use, "kind": kind, "done": False, "attempt": self.attempt}
-        entry = self.steps.setdefault((name, use), new | {"started_at": _timestamp()})
+        entry = self.steps.setdefault((name, use), new | {"started_at": _timestamp(self.loop.now)})
         assert entry["kind"] == kind
         return entry
 
     def _finish(self, entry, at=None, **fields):
         if not entry["done"]:
             self.order += 1
-            entry.update(fields, done=True, order=self.order, ended_at=_timestamp(at))
+            entry.update(fields, done=True, order=self.order, ended_at=_timestamp(self.loop.now if at is None else at))
             if "until" in entry:
                 self.failures = 0
                 self.woken.set()
@@ -235,7 +258,9 @@ class Execution:
         self._finish(entry, result=report["result"])
         if report["name"] == self.failed_step:
             self.failed_step = None
-        if report["failure"] and self.resetting_step is mock.ANY:
+        if report["name"].endswith(" (failed)"):
+            self.failures = 0
+        elif report["failure"] and self.resetting_step is mock.ANY:
             self.resetting_step = None
         elif not report["failure"] and report["name"] == self.resetting_step:
             self.failures = 0
@@ -254,11 +279,13 @@ class Execution:
             if "until" in wait:
                 until = datetime.fromisoformat(wait["until"]).timestamp()
             else:
-                until = now() + _seconds(wait.get("timeout") or wait["delay"])
+                until = self.loop.now + _seconds(wait.get("timeout") or wait["delay"])
             entry["until"] = _timestamp(until)
             self.loop.call_at(until, lambda: self._finish(entry, timed_out=is_event))
         return entry
 
-    def _send_event(self, name):
-        use = max((use for each, use in self.steps if each == name), default=1)
-        self._finish(self._entry(name, use, "event"), self.events[name], result=name)
+    def _send_event(self, name, value, at):
+        use = 1
+        while self.steps.get((name, use), {}).get("done"):
+            use += 1
+        self._finish(self._entry(name, use, "event"), at, result=value)

@@ -73,3 +73,8 @@ def as_handler(kind, flow):
         return await flow(job)
 
     return coroutine if kind == "coroutine" else lambda _: run_synchronously(flow(SynchronousJob()))
+
+
+def branches_of(kind, *functions):
+    """Turn coroutine functions into branches for that kind of handler."""
+    return functions if kind == "coroutine" else [lambda each=each: run_synchronously(each()) for each in functions]

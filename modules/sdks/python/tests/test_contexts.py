@@ -78,7 +78,7 @@ def test_middleware_shares_the_task_of_a_coroutine_and_outlasts_its_suspension(a
     async def flow(job):
         tasks.append(asyncio.current_task())
         await job.asleep("alone", "1h")
-        await asyncio.gather(job.asleep("branch", "1h"), job.astep("step", int))
+        await job.aall([lambda: job.asleep("branch", "1h"), lambda: job.astep("step", int)])
 
     run(flow)
     assert len(tasks) == 3

@@ -1,93 +1,19 @@
 """A later pass takes the same branch as the first, or the worker warns."""
 
-import json
 import pickle
 import subprocess
 import sys
+from contextlib import suppress
 from dataclasses import dataclass, field, make_dataclass
-from decimal import Decimal
-from enum import StrEnum
-from http import HTTPStatus
 from pathlib import Path
 from typing import Literal
 
-import httpx
 import pytest
 from simulation import Execution
 from support import until
 
-from scheduled_db import _logs, current_job
+from scheduled_db import StepFailedError, _logs, current_job
 from scheduled_db._values import decode, decode_stored, encode
-
-
-class Code(StrEnum):
-    FUNDS = "funds"
-
-
-class Declined(Exception):
-    def __init__(self, detail, cause=None):
-        super().__init__("declined")
-        self.detail, self.__cause__ = detail, cause
-
-
-def http_error(body):
-    request = httpx.Request("POST", "http://localhost/hunter2", headers={"Authorization": "hunter2"})
-    response = httpx.Response(429, json=body, headers={"Retry-After": "7", "Set-Cookie": "hunter2"}, request=request)
-    return httpx.HTTPStatusError("too many", request=request, response=response)
-
-
-def catching(error, caught):
-    def fail():
-        raise error
-
-    def flow(job):
-        try:
-            job.step("charge", fail)
-        except Exception as seen:
-            caught.append(seen)
-        job.sleep("rest", "1h")
-        return job.execution_id
-
-    return flow
-
-
-@pytest.mark.parametrize(
-    ("error", "condition"),
-    [
-        (Declined(Code.FUNDS), lambda error: error.detail is Code.FUNDS),
-        (Declined({1: (HTTPStatus.GONE, Decimal(1))}), lambda error: error.detail[1][0] is HTTPStatus.GONE),
-        (ValueError(Code.FUNDS), lambda error: error.args[0] is Code.FUNDS),
-        (Declined(1, KeyError("card")), lambda error: repr(error.__cause__) == "KeyError('card')"),
-        (FileNotFoundError(2, "No such file", "scan.pdf"), lambda error: error.filename == "scan.pdf"),
-        (subprocess.CalledProcessError(3, ("ocr",), b"out"), lambda error: error.cmd == ("ocr",)),
-        (
-            http_error({"code": 5}),
-            lambda error: error.response.json()["code"] < int(error.response.headers["retry-after"]),
-        ),
-    ],
-)
-def test_a_replayed_error_takes_the_same_branch_without_a_warning(app, run, error, condition):
-    execution_id = run(catching(error, caught := []))
-    assert list(map(condition, caught)) == [True, True]
-    assert "later passes get without" not in str(app.executions.get(execution_id))
-
-
-@pytest.mark.parametrize(
-    ("error", "part"),
-    [
-        (Declined(object()), "detail"),
-        (Declined({"token": "hunter2", "at": Decimal(1)}), "detail"),
-        (Declined(1, Declined(object())), "detail of its cause"),
-        (ValueError("x" * 5000), "its whole message"),
-        (ExceptionGroup("all", [KeyError(number) for number in range(20)]), "its members"),
-        (http_error({"access_token": "hunter2"}), "response"),
-    ],
-)
-def test_the_first_pass_warns_about_what_an_error_loses(error, part):
-    execution = Execution().run(catching(error, []))
-    [warning] = [line for line in execution.log if "later passes get without" in line]
-    assert part in warning
-    assert "hunter2" not in json.dumps(execution.requests)
 
 
 @pytest.mark.parametrize(
@@ -114,11 +40,8 @@ def test_a_changed_list_under_one_name_is_reported(app, run, effect, caplog, nam
 
 def test_a_retry_that_catches_the_failure_has_reached_its_step(app, run, effect):
     def flow(job):
-        try:
+        with suppress(StepFailedError):
             job.step("send", effect, "send", fails=9)
-        except ConnectionError:
-            if job.attempt == 1:
-                raise
         return job.execution_id
 
     assert "unreached_step" not in str(app.executions.get(run(flow)))
@@ -192,27 +115,6 @@ def test_children_over_a_set_get_their_own_results(app, run):
         return " ".join(map("".join, zip(users, job.children("all", map(upper.job, users)).results(), strict=True)))
 
     assert run(flow) == "aA bB cC dD eE fF"
-
-
-@pytest.mark.parametrize("falls_back", [True, False])
-def test_a_snooze_that_revokes_a_failure_warns_if_a_later_step_has_run(falls_back):
-    tries = []
-
-    def primary():
-        tries.append(None)
-        if len(tries) == 1:
-            raise OSError
-
-    def flow(job):
-        try:
-            job.step("primary", primary)
-        except OSError:
-            if falls_back:
-                job.step("backup", lambda: None)
-            job.snooze(1)
-
-    warnings = [line for line in Execution().run(flow).log if line.startswith("The handler")]
-    assert ['snoozes after the step "primary" has failed' in line for line in warnings] == [True] * falls_back
 
 
 def test_restored_sets_behave_like_sets():

@@ -1,23 +1,16 @@
 """What is specific to Python. ResumableContractIT runs the scenarios that all SDKs share."""
 
 import asyncio
-import json
-import subprocess
-import urllib.error
 from collections import Counter
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import date, datetime
 from decimal import Decimal
-from random import Random
-from types import SimpleNamespace
+from functools import partial
 from uuid import uuid4
 
 import pytest
-from support import until
 
-from scheduled_db import JobFailedError, _logs, current_job
-from scheduled_db._steps.stored_errors import recreated, stored
+from scheduled_db import ChildrenFailedError, JobFailedError, JobFailure, current_job
 
 
 def test_steps_children_and_events_keep_their_types(app, scheduled_db):
@@ -65,62 +58,13 @@ def test_a_swallowed_suspension_still_suspends(run, effect):
     assert effect == [True, False, "mail"]
 
 
-def test_a_step_in_finally_does_not_make_a_failure_permanent(run, effect):
-    def flow(job):
-        try:
-            return job.step("work", effect, "work", fails=2)
-        finally:
-            job.step("clean", effect, "clean")
-
-    assert run(flow) == "work"
-    assert effect == ["work", "clean", "work", "work"]
-
-
-def test_a_fallback_stays_chosen_when_a_later_step_fails(run, effect):
-    def flow(job):
-        try:
-            job.step("card", effect, "card", fails=1)
-        except ConnectionError as error:
-            job.step("invoice", effect, "invoice")
-            job.step("mail", effect, "mail", fails=1)
-            return error.errno
-
-    assert run(flow) == 104
-    assert effect == ["card", "invoice", "mail", "mail"]
-
-
-def test_a_summary_of_caught_failures_retries_them(run, effect):
-    def flow(job):
-        done = []
-        for name in "ab":
-            with suppress(OSError):
-                done.append(job.step(name, effect, name, fails=name == "a"))
-        assert done == ["a", "b"]
-
-    run(flow)
-    assert effect == ["a", "b", "a"]
-
-
-def test_a_snooze_retries_a_step_with_the_same_idempotency_key(run, effect):
-    def flow(job):
-        for _ in range(2):
-            try:
-                job.step("poll", lambda: effect(job.idempotency_key, fails=5))
-            except OSError:
-                job.snooze("500ms")
-
-    run(flow)
-    assert (len(effect), len(set(effect))) == (12, 2)
-
-
-def test_nested_threaded_and_long_names_stay_apart(run, effect):
+def test_nested_and_long_names_stay_apart(run, effect):
     def flow(job):
         def send(text):
             return job.step("send", effect, text)
 
         values = [job.step("outer", send, "a"), job.step("outer", send, "b"), send("c")]
-        with ThreadPoolExecutor() as pool:
-            values += pool.map(lambda text: job.step("x" * 200 + text, effect, text), "def")
+        values += job.all(partial(job.step, "x" * 200 + text, send, text) for text in "def")
         job.sleep("rest", "1h")
         return values
 
@@ -133,6 +77,11 @@ def test_nested_threaded_and_long_names_stay_apart(run, effect):
         (lambda job: job.step("a", object), 'value of the step "a"'),
         (lambda job: job.step("a", job.sleep, "b", 1), "wait between steps"),
         (lambda job: job.step("a", asyncio.sleep, 0), "returned a coroutine"),
+        (lambda job: job.step("a", job.all, [list]), "wait between steps"),
+        (lambda job: job.all([list] * 1001), "limit of 1000 branches"),
+        (lambda job: job.all([[]]), "has the type list; expected a function"),
+        (lambda job: job.all([list], concurrency=0), "expected an integer of at least 1"),
+        (lambda job: job.all([partial(job.step, "a", list)] * 2, concurrency=1), "add an ID to the name"),
         (lambda job: job.sleep("a", "soon"), "a wait was rejected"),
     ],
 )
@@ -146,113 +95,46 @@ def test_a_misuse_is_final_even_in_a_loop_that_catches_it(run, misuse, message):
         run(flow)
 
 
-async def in_task_group(branches):
-    async with asyncio.TaskGroup() as group:
-        tasks = [group.create_task(each) for each in branches]
-    return [each.result() for each in tasks]
-
-
-async def awaited_later(branches):
-    return [await task for task in [asyncio.create_task(each) for each in branches]]
-
-
-async def as_completed(branches):
-    return [await each for each in asyncio.as_completed(branches)]
-
-
-async def with_exceptions(branches):
-    return await asyncio.gather(*branches, return_exceptions=True)
-
-
-@pytest.mark.parametrize("join", [in_task_group, awaited_later, as_completed, with_exceptions])
-def test_branches_advance_independently_despite_work_outside_steps(run, effect, join, caplog):
-    async def flow(job):
-        async def branch(name, hours, read_seconds):
-            await asyncio.sleep(read_seconds)
-            await job.asleep(f"wait {name}", hours * 3600)
-            return await job.astep(name, effect, name)
-
-        effect(sorted(await join([branch("late", 5, 0), branch("early", 1, 0.05)])))
-
-    run(flow)
-    assert effect == ["early", "late", ["early", "late"]]
-    until(_logs.flush)
-    assert "outside steps" not in caplog.text
-
-
-@pytest.mark.parametrize("seed", range(6))
-def test_a_race_of_steps_has_one_winner_in_all_passes(run, effect, seed):
-    random, winners = Random(seed), set()
-
-    async def flow(job):
-        async def branch(name):
-            await asyncio.sleep(random.random() / 50)
-            return await job.astep(name, asyncio.sleep, random.random() / 50, name)
-
-        tasks = [asyncio.create_task(branch(name)) for name in "abc"]
-        [winner], losers = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        winners.add(winner.result())
-        for loser in losers if seed % 2 else ():
-            loser.cancel()
-        for _ in range(2):
-            await job.asleep("rest", "1h")
-
-    run(flow)
-    assert len(winners) == 1
-
-
-def test_a_branch_that_fails_during_a_wait_is_retried(run, effect):
-    async def flow(job):
-        mail = asyncio.create_task(job.astep("mail", effect, "mail", fails=1))
-        await job.asleep("rest", "1h")
-        return await mail
-
-    assert run(flow) == "mail"
-
-
-@pytest.mark.parametrize(
-    "error",
-    [
-        KeyError("price"),
-        FileNotFoundError(2, "No such file", "scan.pdf"),
-        json.JSONDecodeError("Expecting value", "", 0),
-        UnicodeDecodeError("utf-8", b"\xff", 0, 1, "invalid start byte"),
-        subprocess.CalledProcessError(3, ["ocr"]),
-        urllib.error.HTTPError("http://localhost/", 402, "Payment Required", {}, None),
-        ExceptionGroup("both", [KeyError(1), ValueError("x")]),
-    ],
-)
-def test_a_stored_error_keeps_its_class_and_message(error):
-    copy = recreated(json.loads(json.dumps(stored(error))))
-    assert isinstance(copy, type(error))
-    assert str(copy) == str(error)
-
-
-def test_a_stored_error_has_no_credentials_and_imports_nothing():
-    pydantic = pytest.importorskip("pydantic")
-    error = pydantic.ValidationError.from_exception_data("Order", [])
-    assert isinstance(recreated(stored(error)), pydantic.ValidationError)
-    error = OSError()
-    vars(error).update(status=401, request={"Authorization": "Bearer x"})
-    assert stored(error)["fields"] == {"status": 401}
-    assert type(recreated(stored(error) | {"classes": ["ftplib.Error", "os.system"]})) is Exception
-
-
 def test_a_counter_stays_a_counter(run):
     assert run(lambda job: job.step("count", lambda: Counter("aa"))["b"]) == 0
 
 
-def test_a_timeout_of_asyncio_around_a_wait_is_reported(run, app):
+def test_an_incomplete_group_raises_unless_the_handler_allows_that(app, start, scheduled_db):
+    @app.task
+    def page(number: int) -> int:
+        if number:
+            raise JobFailure("no font", final=True)
+        return number
+
     async def flow(job):
-        await asyncio.wait_for(job.asleep("pause", "1h"), 600)
-        return job.execution_id
+        allowed = await job.achildren("allowed", map(page.job, range(2)), allow_incomplete=True)
+        try:
+            await job.achildren("pages", map(page.job, range(2)))
+        except ChildrenFailedError as error:
+            raise RuntimeError(f"{allowed.completed} and {error.group.failed}, {error}") from error
 
-    assert "inside a timeout of asyncio" in json.dumps(app.executions.get(run(flow)))
+    handle = start(flow)
+    scheduled_db.advance(raise_errors=False)
+    with pytest.raises(JobFailedError, match=r'1 and 1, 1 of 2 children in the group "pages" .*no font'):
+        handle.result()
 
 
-def test_a_caught_error_keeps_its_output_and_the_status_of_its_response():
-    error = subprocess.CalledProcessError(1, "convert", stderr=b"\xffno such file")
-    error.response = SimpleNamespace(status_code=404, text="private")
-    replayed = recreated(json.loads(json.dumps(stored(error))))
-    assert replayed.stderr == error.stderr
-    assert vars(replayed.response) == {"status_code": 404}
+def test_a_child_whose_unique_key_is_held_takes_the_outcome_of_the_holder(app, run):
+    echo = app.task(name="echo")(lambda text: text).using(unique_key="one")
+    echo.using(delay="1h").enqueue("holder")
+    assert run(lambda job: job.call("child", echo.job("child"))) == "holder"
+
+
+def test_concurrent_calls_and_groups_share_a_semaphore(app, run):
+    double = app.task(name="double")(lambda number: 2 * number)
+
+    async def flow(job):
+        limiter = asyncio.Semaphore(2)
+
+        async def call(number):
+            async with limiter:
+                return await job.acall(f"call {number}", double.job(number))
+
+        return await asyncio.gather(*map(call, range(3)))
+
+    assert run(flow) == [0, 2, 4]

@@ -1,7 +1,9 @@
-"""`try_step` against a real node. Each test runs as a function and as a coroutine."""
+"""`try_step` mostly against a real node. Most tests run as a function and as a coroutine."""
 
 import asyncio
 import pickle
+import re
+import threading
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from functools import partial
@@ -47,19 +49,6 @@ def test_a_saga_delivers_or_refunds_but_never_both(start, scheduled_db, app, eff
     assert attempt.get("error_message") == (f'the step "generate" failed: {reason}' if fails == 3 else None)
 
 
-def test_cleanup_follows_the_last_try(start, scheduled_db, effect):
-    async def flow(job):
-        await job.astep("sandbox", effect, "sandbox")
-        try:
-            await job.atry_step("build", partial(effect, "build", 1))
-        finally:
-            await job.astep("destroy", effect, "destroy")
-
-    start(flow)
-    scheduled_db.advance("1h")
-    assert effect == ["sandbox", "build", "build", "destroy"]
-
-
 def test_a_loop_retries_each_item_with_its_own_key_and_skips_those_that_keep_failing(start, scheduled_db, effect):
     keys = {}
 
@@ -80,19 +69,6 @@ def test_a_loop_retries_each_item_with_its_own_key_and_skips_those_that_keep_fai
     assert [len(each) for each in keys.values()] == [1, 1, 1] and len(set.union(*keys.values())) == 3
 
 
-def test_a_failed_read_retries_the_attempt_instead_of_undoing(start, scheduled_db, effect):
-    async def flow(job):
-        try:
-            effect("read", fails=1)
-            await job.atry_step("generate", partial(effect, "generate"))
-        except StepFailedError:
-            await job.astep("refund", effect, "refund")
-
-    start(flow)
-    scheduled_db.advance("1h", raise_errors=False)
-    assert effect == ["read", "read", "generate"]
-
-
 def test_tries_are_stored_in_the_format_that_all_sdks_share(start, scheduled_db, app, steps_of):
     keys = []
 
@@ -102,7 +78,9 @@ def test_tries_are_stored_in_the_format_that_all_sdks_share(start, scheduled_db,
 
     async def flow(job):
         assert await job.atry_step("flight", book) == date(2027, 1, 1)
-        await job.atry_step("flight", partial(fail, KeyError()), attempts=2)
+        with suppress(StepFailedError):
+            await job.atry_step("flight", partial(fail, KeyError()), attempts=2)
+        await job.asleep("rest", "1d")
 
     handle = start(flow)
     scheduled_db.advance("1h", raise_errors=False)
@@ -119,6 +97,7 @@ def test_tries_are_stored_in_the_format_that_all_sdks_share(start, scheduled_db,
         ("flight (backoff)", 4): None,
         ("flight", 5): {"(failed)": other | {"last": True}},
         ("flight (failed)", 5): None,
+        ("rest", 1): None,
     }
 
 
@@ -183,37 +162,19 @@ def test_a_step_inside_is_stored_once_for_all_tries(run, effect):
         (lambda: current_job().try_step("b", list), {}, 'try_step\\("b"\\) is inside the step "a"'),
     ],
 )
-def test_a_misuse_is_final_and_is_no_failed_try(start, scheduled_db, steps_of, work, options, message):
+def test_a_misuse_is_final_and_is_no_failed_try(kind, work, options, message):
     async def flow(job):
         with suppress(Exception):
             await job.atry_step("a", work, **options)
 
-    handle = start(flow)
-    scheduled_db.advance(raise_errors=False)
-    with pytest.raises(JobFailedError, match=message):
-        handle.result()
-    assert steps_of(handle) == []
-
-
-def test_a_plain_step_does_not_take_a_failed_try_for_its_value(start, scheduled_db, effect):
-    handle = start(lambda job: (job.astep if effect else job.atry_step)("a", partial(effect, "a", 1)))
-    scheduled_db.advance("1h", raise_errors=False)
-    with pytest.raises(JobFailedError, match="is stored as a failed try"):
-        handle.result()
+    execution = Execution().run(as_handler(kind, flow))
+    [error] = execution.errors
+    assert re.search(message, error) and not execution.steps
 
 
 def test_a_plain_step_keeps_a_value_that_only_resembles_a_failed_try(start):
     value = {"(failed)": {"key": "k", "reason": "mine", "last": True}, "more": 1}
     assert start(lambda job: job.astep("a", lambda: value)).result() == value
-
-
-def test_giving_up_does_not_renew_the_attempts_of_the_job(kind, effect):
-    async def flow(job):
-        with suppress(StepFailedError):
-            await job.atry_step("a", partial(effect, "a", 1), attempts=1)
-        raise OSError("no fallback")
-
-    assert len(Execution(max_attempts=3).run(as_handler(kind, flow)).errors) == 3
 
 
 def test_a_saga_undoes_after_all_branches_have_settled(run, effect):
@@ -252,12 +213,44 @@ def test_several_uncaught_errors_in_a_task_group_are_final(app, scheduled_db):
     assert len(execution_of(app, handle)["attempts"]) == 1
 
 
-def test_the_warning_about_an_undo_after_a_plain_step_names_it(kind, effect):
+def test_a_plain_step_continues_the_tries_of_an_earlier_deployment(kind, effect):
+    flow = as_handler(kind, lambda job: (job.astep if effect else job.atry_step)("a", partial(effect, "a", 1)))
+    execution = Execution().run(flow)
+    assert (execution.result, execution.errors) == ("a", [])
+
+
+def test_a_try_that_hangs_is_a_failed_try_and_uses_no_attempt():
     async def flow(job):
         try:
-            await job.astep("generate", effect, "generate", 1)
-        except OSError:
-            await job.astep("refund", list)
-            raise
+            await job.atry_step("call", asyncio.Event().wait)
+        except StepFailedError as error:
+            return error.reason
 
-    assert "use try_step and catch StepFailedError" in Execution().run(as_handler(kind, flow)).log[-1]
+    execution = Execution(max_attempts=1, work_timeout=60).run(flow)
+    assert (execution.result, len(execution.log)) == ("the step didn't end before the work timeout", 3)
+
+
+def test_a_try_that_begins_late_times_out_with_its_attempt():
+    async def flow(job):
+        await job.astep("slow", asyncio.sleep, 40)
+        await job.atry_step("call", partial(asyncio.sleep, 30), attempts=1)
+
+    execution = Execution(work_timeout=60).run(flow)
+    assert (execution.outcome, execution.attempt, execution.log) == ("completed", 2, [])
+
+
+def test_a_thread_that_ignores_its_stop_signal_does_not_block_the_fallback(app):
+    release = threading.Event()
+
+    @app.task(work_timeout="2s", retry={"max_attempts": 1})
+    def flow() -> str:
+        try:
+            current_job().try_step("call", release.wait, attempts=1)
+        except StepFailedError:
+            return current_job().step("fallback", str, "fallback")
+
+    with app.worker(concurrency=2):
+        try:
+            assert flow.enqueue().result(60) == "fallback"
+        finally:
+            release.set()

@@ -1,14 +1,20 @@
-"""`wait_for_any` against a real node. Most tests run as a function and as a coroutine."""
+"""`wait_for_any` against a real node. Both kinds of handlers share its code, so these tests use one."""
 
 import asyncio
 from contextlib import suppress
 from datetime import date, timedelta
+from functools import partial
 from typing import Any
 
 import pytest
 from support import execution_of
 
 from scheduled_db import AnyEvent, JobFailedError, WaitTimeoutError
+
+
+@pytest.fixture
+def kind():
+    return "coroutine"
 
 
 @pytest.fixture
@@ -49,15 +55,6 @@ def test_an_event_is_accepted_between_rounds_while_workers_are_away(dunning, sch
     assert effect == ["remind 0", "paid"]
 
 
-def test_the_first_arrival_wins_after_an_outage(dunning, scheduled_db, without_workers, effect):
-    for event in ("voided", "paid"):
-        without_workers("1h")
-        dunning.send_event(event)
-    without_workers("5d")
-    scheduled_db.advance()
-    assert effect == ["voided"]
-
-
 @pytest.mark.parametrize(("hours", "expected"), [(66, "clicked"), (78, None)])
 def test_a_time_limit_holds_although_no_worker_began_the_call(start, scheduled_db, without_workers, hours, expected):
     async def flow(job):
@@ -75,11 +72,10 @@ def test_a_time_limit_holds_although_no_worker_began_the_call(start, scheduled_d
 @pytest.mark.parametrize(
     ("event", "sent", "value"), [("paid", "2027-01-02", date(2027, 1, 2)), ("seen", None, None), ("note", [1], [1])]
 )
-def test_each_event_has_its_own_type_and_wins_again(start, event, sent, value):
+def test_each_event_has_its_own_type(start, event, sent, value):
     async def flow(job):
-        for _ in range(2):
-            answer = await job.await_for_any("answer", {"paid": date, "seen": None, "note": Any}, timeout="1d")
-            assert answer == AnyEvent(event, value)
+        answer = await job.await_for_any("answer", {"paid": date, "seen": None, "note": Any}, timeout="1d")
+        assert answer == AnyEvent(event, value)
 
     handle = start(flow)
     handle.send_event(event, sent)
@@ -152,7 +148,7 @@ def test_it_shares_an_event_with_a_concurrent_wait_for_event(run, scheduled_db):
                 await job.await_for_event("paid", timeout="1h")
             return await job.astep("time", lambda: scheduled_db.now - job.scheduled_at)
 
-        waited, answer = await asyncio.gather(briefly(), job.await_for_any("answer", ["paid"], timeout="1d"))
+        waited, answer = await job.aall([briefly, partial(job.await_for_any, "answer", ["paid"], timeout="1d")])
         return [waited.total_seconds(), answer.event]
 
     assert run(flow) == [3600, None]
@@ -171,7 +167,7 @@ def test_an_event_ends_it_while_another_branch_runs_a_step(app, run):
             answered.set()
             return answer.value
 
-        return (await asyncio.gather(wait(), job.astep("work", work)))[0]
+        return (await job.aall([wait, partial(job.astep, "work", work)]))[0]
 
     assert run(flow) == 5
 
@@ -232,21 +228,6 @@ def test_an_event_may_have_the_name_of_a_call(start, scheduled_db):
     assert handle.result() == ["paid", "answer"]
 
 
-def test_an_event_that_keeps_winning_causes_one_warning(start, scheduled_db, app):
-    async def flow(job):
-        for number in range(8):
-            await job.await_for_any(f"answer {number % 2}", ["paid"], timeout="1d")
-            await job.astep(f"log {number}", job.log, str(number))
-            await job.asleep("pause", "1h")
-
-    handle = start(flow)
-    handle.send_event("paid")
-    scheduled_db.advance("1d")
-    log = execution_of(app, handle)["attempts"][0]["log"]
-    assert '"paid" from wait_for_any("answer 0") for the third time' in log.pop(4)
-    assert log == list("01234567")
-
-
 def test_a_step_with_the_name_of_an_event_can_be_renamed(start, scheduled_db, app):
     name = "voided"
 
@@ -268,3 +249,35 @@ def test_a_step_with_the_name_of_an_event_can_be_renamed(start, scheduled_db, ap
 def test_it_is_refused_inside_a_step(run):
     with pytest.raises(JobFailedError, match='the wait "answer" is inside the step "outer"'):
         run(lambda job: job.step("outer", job.wait_for_any, "answer", ["paid"], timeout="1d"))
+
+
+def test_each_wait_consumes_one_of_the_events_that_have_an_id(app, start, scheduled_db, steps_of):
+    async def flow(job):
+        values = [(await job.await_for_any("next", ["paid"], timeout="1d")).value]
+        values.append(await job.await_for_event("paid", timeout="1d"))
+        values += [(await job.await_for_any("next", ["paid"], timeout="1d")).value for _ in range(2)]
+        await job.asleep("rest", "1d")
+        return values
+
+    handle = start(flow)
+    assert [handle.send_event("paid", number, id=f"p{number}") for number in (1, 2, 1)] == [True, True, False]
+    scheduled_db.advance()
+    assert app.jobs.send_event(handle.id, "paid", 3, id="p3")
+    scheduled_db.advance("25h")
+    decisions = [each["result"] for each in steps_of(handle) if each["name"] == "next (decision)"]
+    assert decisions == [{"event": "paid"}, {"event": "paid", "use": 3}, {"event": None}]
+    scheduled_db.advance("1d")
+    assert handle.result() == [1, 2, 3, None]
+    assert not app.executions.send_event(execution_of(app, handle)["execution_id"], "paid", 3, id="p3")
+
+
+def test_a_loop_fails_if_its_event_has_no_id(start, scheduled_db, effect):
+    async def flow(job):
+        while (await job.await_for_any("next", ["paid"], timeout="1d")).event:
+            await job.astep("mail", effect, "mail")
+
+    handle = start(flow)
+    handle.send_event("paid")
+    with pytest.raises(JobFailedError, match="a wait was rejected"):
+        handle.result()
+    assert effect == ["mail"]

@@ -38,6 +38,8 @@ async def results_are_inferred(order: UUID, job: Job) -> None:
     mixed = job.wait_for_any("answer", {"paid": UUID, "voided": str}, timeout="1d")
     assert_type(mixed, AnyEvent[Any])
     assert_type(job.wait_for_any("answer", {"paid": UUID | None, "seen": None}, timeout="1d"), AnyEvent[Any])
+    assert_type(job.all([partial(invoice, order)], concurrency=2), list[str])
+    assert_type(await job.aall(partial(sync, each) for each in range(3)), list[int])
     app.queues.set("crm", order="fair", key_rate={"starts": 5, "per": 1}, key_backoff="release")
     await app.queues.aupdate("crm", rate=None, key_overrides={"acme": {"concurrency": 20}, "initech": None})
 
@@ -51,5 +53,6 @@ def mistakes_are_rejected(order: UUID, job: Job) -> None:
     sync.job("7")  # type: ignore[arg-type]
     job.step("bill", invoice, 7)  # type: ignore[arg-type]
     job.try_step("bill", invoice)  # type: ignore[arg-type]
+    job.all([invoice(order)])  # type: ignore[arg-type]
     app.queues.set("crm", key_backoff="free")  # type: ignore[arg-type]
     app.queues.set("crm", key_overrides={"acme": {"limit": 20}})  # type: ignore[dict-item]

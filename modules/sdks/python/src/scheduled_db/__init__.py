@@ -23,7 +23,7 @@ from ._options import JobOptions, Retry, ScheduleOptions, TaskOptions
 from ._queues import KeyLimits, QueueLimits, Queues, Rate
 from ._resources import Executions, Jobs
 from ._steps.any_event import AnyEvent
-from ._steps.groups import ChildGroup, JobOutcome
+from ._steps.groups import ChildGroup, ChildrenFailedError, JobOutcome
 from ._task import AsyncTask, NewJob, Task
 from ._webhooks import WebhookCall, WebhookVerifier
 from ._wire import Duration
@@ -37,6 +37,7 @@ __all__ = [
     "AsyncTask",
     "BatchError",
     "ChildGroup",
+    "ChildrenFailedError",
     "ConversionError",
     "Duration",
     "Executions",

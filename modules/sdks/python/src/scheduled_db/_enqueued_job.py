@@ -164,11 +164,13 @@ class EnqueuedJob(Generic[R]):
     async def acancel(self, reason: str | None) -> bool:
         return await REQUESTS.run(self.cancel, reason)
 
-    def send_event(self, name: str, value: object) -> bool:
-        return self._app.jobs._send_event_directly(self._receipt()["id"], name, value)
+    def send_event(self, name: str, value: object, event_id: str | None) -> bool:
+        return self._app.jobs._send_event_directly(self._receipt()["id"], name, value, event_id)
 
-    async def asend_event(self, name: str, value: object) -> bool:
-        return await REQUESTS.run(self._app.jobs._send_event_directly, (await self._areceipt())["id"], name, value)
+    async def asend_event(self, name: str, value: object, event_id: str | None) -> bool:
+        return await REQUESTS.run(
+            self._app.jobs._send_event_directly, (await self._areceipt())["id"], name, value, event_id
+        )
 
 
 class _OutcomeWait:

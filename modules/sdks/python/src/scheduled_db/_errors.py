@@ -99,8 +99,9 @@ class JobFailure(Exception):
 
 
 class StepFailedError(JobFailure, ScheduledDbError):
-    """`try_step` has given up. Every later pass gets the same error, so it is safe to undo work or to fall back.
+    """A step has failed for the last time, so it is safe to undo work or to fall back.
 
+    Once the handler has acted on it, every later pass gets the same error, which therefore has no cause.
     Unless the handler catches it, the execution fails without a retry.
 
     Attributes:
@@ -119,7 +120,7 @@ class StepFailedError(JobFailure, ScheduledDbError):
 
 
 class JobSuspension(BaseException):
-    """Ends a synchronous handler at a wait. `except Exception` lets it pass."""
+    """Ends a synchronous handler at a wait, or at a step that will be retried. `except Exception` lets it pass."""
 
 
 class JobStopped(BaseException):
@@ -167,12 +168,12 @@ def without_group(error: BaseException) -> BaseException:
     return error
 
 
-def chain_of(error: BaseException) -> list[BaseException]:
-    """Return an error with its causes, its contexts and the members of its groups."""
+def chain_of(error: BaseException, *, contexts: bool = True) -> list[BaseException]:
+    """Return an error with its causes, the members of its groups, and perhaps the errors that it has interrupted."""
     chain, seen = [error], {id(error)}
     for each in chain:
         members = each.exceptions if isinstance(each, BaseExceptionGroup) else ()
-        for related in (each.__cause__, each.__context__, *members):
+        for related in (each.__cause__, each.__context__ if contexts else None, *members):
             if related is not None and id(related) not in seen:
                 seen.add(id(related))
                 chain.append(related)

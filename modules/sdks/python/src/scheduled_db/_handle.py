@@ -30,11 +30,11 @@ class JobReference(Protocol[R]):
 
     def cancel(self, reason: str | None) -> bool: ...
 
-    def send_event(self, name: str, value: object) -> bool: ...
+    def send_event(self, name: str, value: object, event_id: str | None) -> bool: ...
 
     async def acancel(self, reason: str | None) -> bool: ...
 
-    async def asend_event(self, name: str, value: object) -> bool: ...
+    async def asend_event(self, name: str, value: object, event_id: str | None) -> bool: ...
 
 
 class JobHandle(Generic[R]):
@@ -81,10 +81,15 @@ class JobHandle(Generic[R]):
         """Like `cancel`, without blocking the event loop."""
         return await self._job.acancel(reason)
 
-    def send_event(self, name: str, value: object = None) -> bool:
-        """Send the value for the handler's `wait_for_event`. Return False if the name already has a value."""
-        return self._job.send_event(name, value)
+    def send_event(self, name: str, value: object = None, *, id: str | None = None) -> bool:
+        """Send the value for the handler's `wait_for_event`, and return False if that has changed nothing.
 
-    async def asend_event(self, name: str, value: object = None) -> bool:
+        Args:
+            id: Lets several events of one name queue up, and makes each safe to send again. Without it, only the
+                name's first value counts.
+        """
+        return self._job.send_event(name, value, id)
+
+    async def asend_event(self, name: str, value: object = None, *, id: str | None = None) -> bool:
         """Like `send_event`, without blocking the event loop."""
-        return await self._job.asend_event(name, value)
+        return await self._job.asend_event(name, value, id)

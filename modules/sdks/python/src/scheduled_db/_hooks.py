@@ -3,7 +3,8 @@
 import asyncio
 import contextvars
 import sys
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Callable, Collection, Coroutine, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any, Protocol
 
 from ._outbox.table import Database
@@ -44,6 +45,14 @@ class Framework:
 
     def middleware(self, is_async: bool) -> Sequence[Callable[[Any], Any]]:
         return ()
+
+    def test_connections(self) -> Collection[Any]:
+        """Return the caller's database connections if a test's transaction may be in them."""
+        return ()
+
+    def branch_thread(self, test_connections: Collection[Any]) -> AbstractContextManager[None]:
+        """Prepare the thread of a branch of `job.all`, and clean up after it."""
+        return nullcontext()
 
     def run_in_test(
         self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None], context: contextvars.Context

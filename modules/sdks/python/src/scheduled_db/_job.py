@@ -1,8 +1,10 @@
 """The running job, as its handler sees it."""
 
+import asyncio
 import functools
+import re
 import threading
-from collections.abc import Awaitable, Callable, Collection, Mapping
+from collections.abc import Awaitable, Callable, Collection, Coroutine, Iterable, Mapping
 from contextvars import ContextVar
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, cast, overload
@@ -11,14 +13,16 @@ from ._errors import StopReason
 from ._lease import Lease
 from ._steps import waits
 from ._steps.any_event import AnyEvent, AnyEventWait
-from ._steps.async_steps import AsyncSteps
 from ._steps.calls import running_step
 from ._steps.groups import ChildGroup, ChildJobs, JobOutcome
 from ._steps.handler_pass import HandlerPass
-from ._steps.sync_steps import SyncSteps
+from ._steps.replay import Replay
+from ._steps.runtime import Runtime
+from ._steps.task_runtime import TaskRuntime
+from ._steps.thread_runtime import ThreadRuntime
 from ._steps.tries import Tries
 from ._task import NewJob
-from ._threads import WORK
+from ._threads import WORK, is_on_event_loop
 from ._values import encode
 from ._wire import Duration, dumps, present, printable
 
@@ -73,8 +77,8 @@ class Job:
         self.traceparent: str | None = granted.get("traceparent")
         self._lease = lease
         self._lock = threading.Lock()
-        self._pass: HandlerPass | None = None
-        self._async_steps: AsyncSteps | None = None
+        self._runtime: Runtime
+        self._replay: Replay | None = None
 
     def __repr__(self) -> str:
         return f"<Job {self.id} of {self.handler}, attempt {self.attempt}>"
@@ -97,14 +101,14 @@ class Job:
 
     @property
     def is_last_attempt(self) -> bool:
-        """Whether a failure would now be final. If it is true in an `except` block, raising that error is final."""
-        return self._open_pass().read_is_last_attempt()
+        """Whether a failure would now be final. It is also true while the handler handles a `StepFailedError`."""
+        return self._open().failures.read_is_last_attempt()
 
     @property
     def idempotency_key(self) -> str:
         """A key for another service. It is the same in all tries of the running step, or else of the execution."""
         step = running_step.get()
-        return self._open_pass().idempotency_key(step.identity if step else "")
+        return self._pass.idempotency_key(step.identity if step else "")
 
     @property
     def stopped(self) -> StopReason | None:
@@ -113,8 +117,8 @@ class Job:
 
     @property
     def suspended(self) -> bool:
-        """Whether the handler is ending at a wait. This is for `finally` blocks and middleware."""
-        return bool(self._pass and self._pass.suspension)
+        """Whether the handler is ending at a wait, or to retry a step. This is for `finally` blocks and middleware."""
+        return bool(self._replay and self._replay.outcomes.is_suspended)
 
     def raise_if_stopped(self) -> None:
         """Raise `JobStopped` if the handler should stop. Long work in a thread should call this regularly."""
@@ -135,7 +139,7 @@ class Job:
         data = encode(value, Any, "the checkpoint")
         if (size := len(dumps(data))) > _MAX_CHECKPOINT_BYTES:
             raise ValueError(f"the checkpoint has {size} bytes; expected at most {_MAX_CHECKPOINT_BYTES}")
-        self._open_pass().refuse_transaction("save_checkpoint")
+        self._pass.refuse_transaction("save_checkpoint")
         with self._lease.shielded():
             self._lease.report({"action": "heartbeat", "checkpoint": data})
             self.checkpoint = data
@@ -144,24 +148,45 @@ class Job:
         """Like `save_checkpoint`, without blocking the event loop."""
         await WORK.run(self.save_checkpoint, value)
 
-    def _open_pass(self) -> HandlerPass:
+    def _open(self) -> Replay:
         with self._lock:
-            self._pass = self._pass or HandlerPass(self._lease)
-            return self._pass
+            self._replay = self._replay or Replay(self._lease, self._runtime)
+            return self._replay
 
     @property
-    def _sync(self) -> SyncSteps:
-        return SyncSteps(self._open_pass())
+    def _pass(self) -> HandlerPass:
+        return self._open().handler_pass
 
-    @property
-    def _async(self) -> AsyncSteps:
-        if not self._async_steps:
-            raise self._open_pass().reject("astep and asynchronous waits need a task that is a coroutine function")
-        return self._async_steps
+    def _run(self, call: Callable[..., Coroutine[Any, Any, Any]], *args: object) -> Any:
+        runtime = self._runtime
+        if isinstance(runtime, ThreadRuntime) and runtime.caller() == self._pass.branch.owner:
+            return runtime.run(call(self._open(), *args))
+        if runtime.is_async and is_on_event_loop():
+            raise self._pass.reject(
+                "a synchronous step or wait would block the event loop; use its twin, such as await job.astep(...)"
+            )
+        raise self._pass.reject(
+            "a step or a wait was called from another thread than the handler's; use job.all([f, g]) to run branches, "
+            "or job.wait_for_any to wait for the first event. In an async task, use astep and aall",
+            final=False,
+        )
+
+    async def _arun(self, call: Callable[..., Coroutine[Any, Any, Any]], *args: object) -> Any:
+        if not isinstance(runtime := self._runtime, TaskRuntime):
+            raise self._pass.reject("astep and asynchronous waits need a task that is a coroutine function")
+        if asyncio.get_running_loop() is not runtime.loop:
+            raise self._pass.reject("a step or a wait was called on another event loop than its handler's")
+        return await runtime.run(call(self._open(), *args))
 
     def step(self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
-        """Call a function unless the step has a stored value. Its return type hint converts the value."""
-        return cast(T, self._sync.step(name, functools.partial(function, *args, **kwargs)))
+        """Call a function unless the step has a stored value. Its return type hint converts the value.
+
+        An error that the job's policy retries ends the pass like a wait, so the handler never sees it.
+
+        Raises:
+            StepFailedError: The function raised a final `JobFailure`, or failed in the job's last attempt.
+        """
+        return cast(T, self._run(Replay.step, name, functools.partial(function, *args, **kwargs)))
 
     @overload
     async def astep(
@@ -171,18 +196,18 @@ class Job:
     async def astep(self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T: ...
     async def astep(self, name: str, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """Like `step`. The function is called on the event loop, and its result is awaited if it is awaitable."""
-        return await self._async.step(name, functools.partial(function, *args, **kwargs))
+        return await self._arun(Replay.step, name, functools.partial(function, *args, **kwargs))
 
     def try_step(self, name: str, function: Callable[[], T], /, *, attempts: int = 3, backoff: Duration = 1) -> T:
-        """Run a step with its own retries, and raise `StepFailedError` once its last failure is stored.
+        """Run a step with its own retries, and raise `StepFailedError` after the last.
 
         Args:
             function: Takes no arguments; use `functools.partial`. All tries have the same `idempotency_key`.
             attempts: From 1 to 100. A final `JobFailure` ends the tries at once.
             backoff: The first delay, which doubles up to an hour. A failure's `retry_after` replaces it.
         """
-        tries = Tries(self._open_pass(), name, function, attempts, backoff)
-        return cast(T, self._sync.try_step(name, functools.partial(function), tries))
+        tries = Tries(self._pass, name, function, attempts, backoff)
+        return cast(T, self._run(Replay.step, name, functools.partial(function), tries))
 
     @overload
     async def atry_step(
@@ -196,24 +221,24 @@ class Job:
         self, name: str, function: Callable[[], Any], /, *, attempts: int = 3, backoff: Duration = 1
     ) -> Any:
         """Like `try_step`. The function is called as by `astep`."""
-        tries = Tries(self._open_pass(), name, function, attempts, backoff)
-        return await self._async.try_step(name, functools.partial(function), tries)
+        tries = Tries(self._pass, name, function, attempts, backoff)
+        return await self._arun(Replay.step, name, functools.partial(function), tries)
 
     def sleep(self, name: str, duration: Duration | datetime) -> None:
         """Wait for a duration or until a time, without occupying a worker."""
-        self._sync.wait(waits.Sleep(name, duration))
+        self._run(Replay.wait, waits.Sleep(name, duration))
 
     async def asleep(self, name: str, duration: Duration | datetime) -> None:
         """Like `sleep`, for coroutine functions."""
-        await self._async.wait(waits.Sleep(name, duration))
+        await self._arun(Replay.wait, waits.Sleep(name, duration))
 
     def snooze(self, delay: Duration) -> None:
         """Run the handler again after a delay. This uses no attempt and stores no step, so it suits polling."""
-        self._sync.wait(waits.Snooze(delay))
+        self._run(Replay.wait, waits.Snooze(delay))
 
     async def asnooze(self, delay: Duration) -> None:
         """Like `snooze`, for coroutine functions."""
-        await self._async.wait(waits.Snooze(delay))
+        await self._arun(Replay.wait, waits.Snooze(delay))
 
     @overload
     def wait_for_event(self, name: str, value_type: type[T], *, timeout: Duration) -> T: ...
@@ -221,7 +246,7 @@ class Job:
     def wait_for_event(self, name: str, *, timeout: Duration) -> Any: ...
     def wait_for_event(self, name: str, value_type: Any = Any, *, timeout: Duration) -> Any:
         """Return the value that `send_event` sends, or raise `WaitTimeoutError`, which is a `TimeoutError`."""
-        return self._sync.wait(waits.Event(name, value_type, timeout))
+        return self._run(Replay.wait, waits.Event(name, value_type, timeout))
 
     @overload
     async def await_for_event(self, name: str, value_type: type[T], *, timeout: Duration) -> T: ...
@@ -229,7 +254,7 @@ class Job:
     async def await_for_event(self, name: str, *, timeout: Duration) -> Any: ...
     async def await_for_event(self, name: str, value_type: Any = Any, *, timeout: Duration) -> Any:
         """Like `wait_for_event`, for coroutine functions."""
-        return await self._async.wait(waits.Event(name, value_type, timeout))
+        return await self._arun(Replay.wait, waits.Event(name, value_type, timeout))
 
     @overload
     def wait_for_any(
@@ -240,13 +265,13 @@ class Job:
     def wait_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> Any:
         """Wait for the first of several events, or for the timeout, and store which it was.
 
-        The events stay open for later calls, and one that has arrived wins again.
+        It consumes the winner. The other events stay open for later calls.
 
         Args:
             events: Up to 100 names, or a mapping from each name to the type of its value.
             timeout: A duration from the first time that the handler gets here, or a time.
         """
-        return self._sync.wait(AnyEventWait(self._open_pass(), name, events, timeout))
+        return self._run(Replay.wait, AnyEventWait(self._open().events, name, events, timeout))
 
     @overload
     async def await_for_any(
@@ -258,22 +283,66 @@ class Job:
     ) -> AnyEvent[Any]: ...
     async def await_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> Any:
         """Like `wait_for_any`, for coroutine functions."""
-        return await self._async.wait(AnyEventWait(self._open_pass(), name, events, timeout))
+        return await self._arun(Replay.wait, AnyEventWait(self._open().events, name, events, timeout))
 
-    def children(self, name: str, jobs: ChildJobs[T], *, timeout: Duration | None = None) -> ChildGroup[T]:
-        """Create jobs, and wait until all have ended. Each is identified by its key in a mapping, or its position."""
-        return cast(ChildGroup[T], self._sync.wait(waits.Children(name, jobs, timeout)))
+    def children(
+        self, name: str, jobs: ChildJobs[T], *, timeout: Duration | None = None, allow_incomplete: bool = False
+    ) -> ChildGroup[T]:
+        """Create jobs, and wait until all have ended. Each is identified by its key in a mapping, or its position.
 
-    async def achildren(self, name: str, jobs: ChildJobs[T], *, timeout: Duration | None = None) -> ChildGroup[T]:
+        Raises:
+            ChildrenFailedError: Not all children have completed. With `allow_incomplete`, the group is returned.
+        """
+        return cast(ChildGroup[T], self._run(Replay.wait, waits.Children(name, jobs, timeout, allow_incomplete)))
+
+    async def achildren(
+        self, name: str, jobs: ChildJobs[T], *, timeout: Duration | None = None, allow_incomplete: bool = False
+    ) -> ChildGroup[T]:
         """Like `children`, for coroutine functions."""
-        return cast(ChildGroup[T], await self._async.wait(waits.Children(name, jobs, timeout)))
+        return cast(ChildGroup[T], await self._arun(Replay.wait, waits.Children(name, jobs, timeout, allow_incomplete)))
 
     def call(self, name: str, job: NewJob[T], *, timeout: Duration | None = None) -> T:
         """Run one child, and return its result or raise `JobFailedError`."""
-        [child] = self.children(name, [job], timeout=timeout)
+        [child] = self.children(name, [job], timeout=timeout, allow_incomplete=True)
         return child.result
 
     async def acall(self, name: str, job: NewJob[T], *, timeout: Duration | None = None) -> T:
         """Like `call`, for coroutine functions."""
-        [child] = [each async for each in await self.achildren(name, [job], timeout=timeout)]
+        [child] = [each async for each in await self.achildren(name, [job], timeout=timeout, allow_incomplete=True)]
         return child.result
+
+    def all(self, functions: Iterable[Callable[[], T]], /, *, concurrency: int | None = None) -> list[T]:
+        """Run up to 1,000 functions as branches, each on its own thread, and return their values in order.
+
+        Branches can have steps and waits, with names of their own. This call ends only after all of them, and then
+        raises the error of the first one in the list that has failed.
+
+        Args:
+            concurrency: The most branches at a time, including those that wait. Default: all.
+        """
+        return cast(list[T], self._run(Replay.all, functions, concurrency))
+
+    async def aall(
+        self, functions: Iterable[Callable[[], Awaitable[T]]], /, *, concurrency: int | None = None
+    ) -> list[T]:
+        """Like `all`, with a task for each branch. Unlike `gather`, it can join sleeps and events."""
+        return cast(list[T], await self._arun(Replay.all, functions, concurrency))
+
+    def changed(self, name: str) -> bool:
+        """Return False in executions that began before this call was deployed, so that they can skip a new step.
+
+        Call it before all steps and waits.
+        """
+        return cast(bool, self._run(Replay.changed, name))
+
+    async def achanged(self, name: str) -> bool:
+        """Like `changed`, for coroutine functions."""
+        return cast(bool, await self._arun(Replay.changed, name))
+
+    def retire(self, name: str | re.Pattern[str]) -> None:
+        """Let open executions continue without a stored step that the handler no longer calls.
+
+        Args:
+            name: The step's name, or a compiled pattern that is searched in each name.
+        """
+        self._open().retire(name)

@@ -74,6 +74,20 @@ class Lease:
             if self._is_interrupt_due:
                 self.interrupt()
 
+    @contextmanager
+    def unshielded(self) -> Iterator[None]:
+        """Allow an interrupt inside `shielded`, for the work of a step."""
+        if threading.get_ident() != self.thread:
+            yield
+            return
+        shields, self._shields = self._shields, 0
+        try:
+            if self._is_interrupt_due:
+                self.interrupt()
+            yield
+        finally:
+            self._shields = shields
+
     def notify(self, kind: str, value: object) -> None:
         with self.shielded():
             self.host.notify(kind, self.token, value)

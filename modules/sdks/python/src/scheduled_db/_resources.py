@@ -45,7 +45,7 @@ class Resource:
                 return
             query = {**query, "cursor": page["next_cursor"]}
 
-    def _send_event(self, path: str, name: str, value: object) -> bool:
+    def _send_event(self, path: str, name: str, value: object, event_id: str | None) -> bool:
         _open_writes.listen()
         if _hooks.framework.in_transaction() or _open_writes.exist():
             warn_once(
@@ -53,7 +53,7 @@ class Resource:
                 "or from a job that the transaction enqueues"
             )
         body = {"name": name, "value": encode(value, type(value), f'the value of the event "{name}"')}
-        return bool(self._send("POST", f"{path}/events", body)["applied"])
+        return bool(self._send("POST", f"{path}/events", body | present(id=event_id))["applied"])
 
 
 class Jobs(Resource):
@@ -131,12 +131,12 @@ class Jobs(Resource):
         """Run a job now, and return the execution's ID."""
         return str(self._send("POST", self._route(job_id, "trigger"), {}, once=True)["execution_id"])
 
-    def send_event(self, job_id: str, name: str, value: object = None) -> bool:
-        """Send an event to a one-time job. Return False if the name already has a value."""
-        return job_by_id(self._app, {"id": job_id}, None, Any).send_event(name, value)
+    def send_event(self, job_id: str, name: str, value: object = None, *, id: str | None = None) -> bool:
+        """Send an event to a one-time job, like `JobHandle.send_event`."""
+        return job_by_id(self._app, {"id": job_id}, None, Any).send_event(name, value, id)
 
-    def _send_event_directly(self, job_id: str, name: str, value: object) -> bool:
-        return self._send_event(self._route(job_id), name, value)
+    def _send_event_directly(self, job_id: str, name: str, value: object, event_id: str | None) -> bool:
+        return self._send_event(self._route(job_id), name, value, event_id)
 
 
 class Executions(Resource):
@@ -178,6 +178,6 @@ class Executions(Resource):
         body = present(restart=restart or None, failed_children=failed_children or None)
         return self._send("POST", route("executions", execution_id, "redeliver"), body, once=True)
 
-    def send_event(self, execution_id: str, name: str, value: object = None) -> bool:
-        """Send an event to an execution. Return False if the name already has a value."""
-        return self._send_event(route("executions", execution_id), name, value)
+    def send_event(self, execution_id: str, name: str, value: object = None, *, id: str | None = None) -> bool:
+        """Send an event to an execution, like `JobHandle.send_event`."""
+        return self._send_event(route("executions", execution_id), name, value, id)

@@ -1,6 +1,7 @@
 """Run in their own process by test_frameworks.py, because Django's setup is global."""
 
 from contextlib import suppress
+from functools import partial
 
 import pytest
 from django.contrib.auth.models import Group
@@ -59,6 +60,20 @@ def call_in_transaction(is_wait: bool) -> None:
         current_job().wait_for_any("add", ["paid"], timeout=1) if is_wait else current_job().try_step("add", print)
 
 
+@app.task
+def branches() -> list[int]:
+    @transaction.atomic
+    def add(name: str) -> None:
+        Group.objects.create(name=name)
+
+    def branch(name: str) -> int:
+        current_job().step(name, add, name)
+        current_job().sleep(f"after {name}", "1h")
+        return Group.objects.count()
+
+    return current_job().all(partial(branch, name) for name in "ab")
+
+
 tries = []
 
 
@@ -90,6 +105,13 @@ def test_a_step_inside_atomic_fails(scheduled_db, db):
     for is_wait in (False, True):
         with pytest.raises(JobFailure, match='"add" is inside atomic'):
             call_in_transaction.enqueue(is_wait).result()
+
+
+def test_branches_share_the_transaction_of_the_test(scheduled_db, db):
+    Group.objects.create(name="staff")
+    handle = branches.enqueue()
+    scheduled_db.advance("1h")
+    assert handle.result() == [3, 3]
 
 
 def test_a_failed_try_rolls_back_its_own_transaction(scheduled_db, db):

@@ -73,23 +73,23 @@ class OutboxJob(EnqueuedJob[R]):
         await Cancellation(self._app, self._database, self.id).awrite()
         return True
 
-    def send_event(self, name: str, value: object) -> bool:
+    def send_event(self, name: str, value: object, event_id: str | None) -> bool:
         if self._readable_database() or _hooks.fixture:
-            return super().send_event(name, value)
+            return super().send_event(name, value, event_id)
         # Asking whether the job exists would need the scope `read`.
         deadline = monotonic() + self._app._transport.settings.timeout
         while True:
             try:
-                return self._app.jobs._send_event_directly(self.id, name, value)
+                return self._app.jobs._send_event_directly(self.id, name, value, event_id)
             except ApiError as error:
                 if error.code != "job_not_found" or monotonic() > deadline:
                     raise
             time.sleep(0.2)
 
-    async def asend_event(self, name: str, value: object) -> bool:
+    async def asend_event(self, name: str, value: object, event_id: str | None) -> bool:
         if self._database:
-            return await super().asend_event(name, value)
-        return await REQUESTS.run(self.send_event, name, value)
+            return await super().asend_event(name, value, event_id)
+        return await REQUESTS.run(self.send_event, name, value, event_id)
 
     def _refuse_unique(self) -> None:
         if self.known_duplicate is None:

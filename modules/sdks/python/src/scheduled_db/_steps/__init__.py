@@ -1,1 +1,1 @@
-"""Resumable jobs: steps, waits and children."""
+"""Resumable jobs: steps, waits and children. Start with `replay.py`."""

@@ -1,24 +1,53 @@
-"""The calls of a handler, and the names under which they are stored."""
+"""The calls of a handler, and the branches that make them."""
 
-import hashlib
-import math
 from collections import Counter
 from collections.abc import Callable, Iterable
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from enum import Enum, auto
 from functools import cached_property
-from typing import Any, NamedTuple
 
-from .._errors import chain_of
-from .._wire import Json, dumps
-from .journal import NESTING, Key
+from .._wire import Json
+from .journal import Key
 
-MAX_NAME_LENGTH = 128
-# The only key of the value that all SDKs store for a failed try.
-FAILED_TRY = "(failed)"
-# The suffixes of the empty step that follows a last failed try, and of the step that stores the winner of a wait.
-GIVEN_UP = " (failed)"
-DECISION = " (decision)"
+
+class State(Enum):
+    """What a pending call waits for. In all states but the first, only the scheduler lets it continue."""
+
+    RUNNING = auto()  # Its work or a request.
+    NEW = auto()  # Permission to start.
+    FINISHED = auto()  # Its turn to return the result.
+    WAITING = auto()  # The end of its wait.
+    FAILED = auto()  # The end of the pass, because the job's policy retries its error.
+    JOINING = auto()  # The branches of `job.all`.
+    ENDING = auto()  # The calls that the handler has left behind. This call stands for the handler's end.
+
+
+@dataclass(eq=False)
+class Branch:
+    """The handler itself, or one function of a `job.all`. An asyncio task belongs to the branch that created it."""
+
+    join: "Call | None" = None
+    # The thread or task that runs the function.
+    owner: object = None
+    value: object = None
+    error: BaseException | None = None
+    # True from a `StepFailedError` until the next result.
+    is_handling_failure: bool = False
+    # Whether a call has raised in one of its tasks, so that a `gather` or a `TaskGroup` may have ended early.
+    has_broken_join: bool = False
+    # Whether the pass has interrupted it, so that its further calls only clean up.
+    is_unwound: bool = False
+    # The calls that the application has cancelled, by their exceptions.
+    cancelled: "dict[BaseException, Call]" = field(default_factory=dict)
+
+    @cached_property
+    def path(self) -> "tuple[Branch, ...]":
+        return (*self.join.branch.path, self) if self.join else (self,)
+
+    def is_beside(self, other: "Branch") -> bool:
+        """Return whether the two are in different branches of one `job.all`."""
+        return next((a.join is b.join for a, b in zip(self.path, other.path, strict=False) if a is not b), False)
 
 
 @dataclass
@@ -26,95 +55,62 @@ class Scope:
     """Numbers the uses of names in the handler, or in one run of a step."""
 
     uses: Counter[str] = field(default_factory=Counter)
-    successes: Counter[str] = field(default_factory=Counter)
-    pending: set[str] = field(default_factory=set)
-    # The waits for events that have ended without a result.
-    cancelled: set[Key] = field(default_factory=set)
-
-
-class FailedTry(NamedTuple):
-    key: Key
-    record: Json
+    # The calls that have ended. All tries of a step are one call.
+    results: Counter[str] = field(default_factory=Counter)
+    latest: "dict[str, Call]" = field(default_factory=dict)
 
 
 @dataclass(eq=False)
 class Call:
-    """One use of a step or a wait."""
+    """One call of a step, a wait or `job.all`."""
 
     kind: str
-    key: Key
-    id: str = ""
-    # Stays the same when a failed step is tried again.
-    identity: str = ""
+    name: str
+    branch: Branch
+    # The thread or task that has made the call.
+    caller: object = None
     outer: "Call | None" = None
-    # The number of failures that the handler had seen when it made the call.
-    failures_before: int = 0
-    hint: Any = Any
-    # What a blocked call needs: a wait in the API's form, or another pass after a delay.
-    wait: Json | None = None
+    state: State = State.RUNNING
+    is_unwound: bool = False
+    has_ended: bool = False
+    # What it stores or waits for. This moves on with each try and backoff.
+    key: Key = ("", 0)
+    # Stays the same when a step is tried again.
+    identity: str = ""
+    # The last use of its name by an earlier call.
+    previous: Key | None = None
+    # What a waiting call needs: waits in the API's form, or another pass after a delay.
+    waits: dict[Key, Json] = field(default_factory=dict)
     delay: str | None = None
-    # For `wait_for_any`: its other waits, what it stores once one has ended, and a function that checks for that.
-    event_waits: dict[Key, Json] = field(default_factory=dict)
-    decision: Json | None = None
-    check: Callable[[], None] | None = None
-    # For `try_step`: whether this is one of its tries, and how that has failed.
-    is_try: bool = False
-    failed_try: Json | None = None
-    # The marks that are stored with the step's own result.
+    # For `wait_for_any`: a function that updates its waits, and returns whether it has a winner.
+    decide: Callable[[], bool] | None = None
+    # The marks that are stored with a step's own result.
     marks: set[str] = field(default_factory=set)
-    # How a step has failed, at which of the pass's moments, and whether no retry was left.
+    # A step's error, and the name of the innermost step that has raised it.
     error: BaseException | None = None
-    cancellation: Json | None = None
-    failed_inner: "Call | None" = None
-    failed_at: int = 0
-    is_last: bool = False
-    # The call's place among concurrent ones; see `inference/order.py`.
-    since: float = 0
-    rank: float = math.inf
-    is_new: bool = False
-    is_added: bool = False
-    # Whether it only seems to run, until the handler cancels it as in an earlier pass.
-    is_stalled: bool = False
-    is_withdrawn: bool = False
+    failed_step: str | None = None
+    # The names of the steps inside its running work.
+    inner: Scope = field(default_factory=Scope)
+    # For `job.all`: all of its branches, including those that haven't started.
+    branches: list[Branch] = field(default_factory=list)
 
-    @cached_property
-    def inner(self) -> Scope:
-        return Scope()
+    def __str__(self) -> str:
+        return {"all": "job.all", "snooze": "snooze"}.get(self.kind) or f'the {self.kind} "{self.name}"'
 
     @property
-    def innermost_failure(self) -> "Call":
-        inner = self.failed_inner
-        return inner.innermost_failure if inner and self.error and inner.error in chain_of(self.error) else self
+    def is_native(self) -> bool:
+        """Whether it comes from a task that the application has created, as with `gather`."""
+        return self.caller != self.branch.owner
+
+    @property
+    def is_timed(self) -> bool:
+        return self.kind in ("sleep", "snooze", "event", "wait")
 
 
 running_step: ContextVar[Call | None] = ContextVar("scheduled_db.step", default=None)
+running_branch: ContextVar[Branch | None] = ContextVar("scheduled_db.branch", default=None)
 
 
 def waits_of(calls: Iterable[Call]) -> dict[Key, Json]:
-    """Return the waits of blocked calls, which can share an event."""
-    return {
-        key: wait for call in calls if call.wait for key, wait in (call.event_waits | {call.key: call.wait}).items()
-    }
-
-
-def failed_try_in(data: object) -> Json | None:
-    """Match only the exact format, because a plain step may store any other value with that key."""
-    record = data.get(FAILED_TRY) if isinstance(data, dict) and len(data) == 1 else None
-    if not isinstance(record, dict):
-        return None
-    types = {"key": str, "reason": str, "last": bool} | ({} if record.get("last") else {"delay_ms": int})
-    return record if {name: type(value) for name, value in record.items()} == types else None
-
-
-def is_too_long(name: str) -> bool:
-    return len(name.encode("utf-16-le", "replace")) > 2 * MAX_NAME_LENGTH
-
-
-def stored_name(name: str, outer: Call | None) -> str:
-    """Qualify a nested step's name, because later passes skip it, and would number its other uses differently."""
-    name = name.replace(NESTING, NESTING * 2)
-    if outer:
-        name = f"{outer.identity} {NESTING} {name}"
-    if is_too_long(name):
-        return f"{name[:50]}…{hashlib.sha256(dumps(name)).hexdigest()[:24]}"
-    return name
+    """Return the waits of some calls, which can share an event."""
+    return {key: wait for call in calls for key, wait in call.waits.items()}

@@ -57,7 +57,7 @@ class ChildGroup(Generic[R]):
         return f"<ChildGroup {self._entry['name']}: {self.completed} of {self.total} completed>"
 
     def raise_if_incomplete(self) -> None:
-        """Raise a final `JobFailure` with the first causes, unless all children have completed."""
+        """Raise `ChildrenFailedError` with the first causes, unless all children have completed."""
         if self.completed < self.total:
             causes = "; ".join(
                 f'"{each["key"]}" {each.get("outcome", "open")}' + (f" ({each['error']})" if "error" in each else "")
@@ -67,7 +67,7 @@ class ChildGroup(Generic[R]):
                 f'{self.total - self.completed} of {self.total} children in the group "{self._entry["name"]}" '
                 f"did not complete{' before its timeout' if self.timed_out else ''}"
             )
-            raise JobFailure(f"{message}: {causes}" if causes else message, final=True)
+            raise self._pass.settled(ChildrenFailedError(f"{message}: {causes}" if causes else message, self))
 
     def results(self) -> list[R]:
         """Return all results, after `raise_if_incomplete`."""
@@ -90,11 +90,9 @@ class ChildGroup(Generic[R]):
     async def __aiter__(self) -> AsyncIterator[JobOutcome[R]]:
         cursor = None
         while True:
-            self._pass.reads += 1
-            try:
+            with self._pass.busy():
                 children, cursor = await WORK.run(self._page, cursor)
-            finally:
-                self._pass.reads -= 1
+            self._pass.touch()
             for child in children:
                 yield child
             if not cursor:
@@ -110,3 +108,15 @@ class ChildGroup(Generic[R]):
         usual = next(iter(self._hints.values()), Any)
         children = [JobOutcome[R](each, self._hints.get(each["key"], usual), self._pass) for each in page["children"]]
         return children, page.get("next_cursor")
+
+
+class ChildrenFailedError(JobFailure, ScheduledDbError):
+    """Not all children of a group have completed. Unless the handler catches it, the execution fails without a retry.
+
+    Attributes:
+        group: The group, with the outcome of each child.
+    """
+
+    def __init__(self, message: str, group: ChildGroup[Any]) -> None:
+        super().__init__(message, final=True)
+        self.group = group

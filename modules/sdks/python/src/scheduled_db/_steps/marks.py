@@ -1,24 +1,18 @@
 """The marks that a pass leaves for later ones.
 
-A mark is the prefix `p:`, a word, a subject and perhaps a value. Marks without the prefix belong to other SDKs, and are
-ignored. CALL and BRANCH are IDs, and `inference/order.py` defines places.
+A mark is the prefix `p:`, a word, and perhaps a subject and a value. Marks without the prefix belong to other SDKs, and
+are ignored. ID is `id_of` a call, and ORDER is the journal's cursor. If a subject has several numbers, the highest
+applies.
 
-    call CALL PLACE BRANCH   The branch made the call, during or after concurrency.
-    end BRANCH PLACE BRANCH  The branch ended while another could notice when.
-    wake ID PLACE BRANCH     The branch returned from `asyncio.wait`.
-    rival BRANCH             The branch was still running when a sibling's end was recorded.
-    rival CALL               The call raced against a timeout, and the one that it displaced still followed.
-    rival timing             Timing may have chosen a call, so every pass checks its path.
-    added CALL PLACE         A deployment added the step, so its result comes before its order.
-    delay ID PLACE           The call's result is delivered, or the branch starts, only at this place.
-    void ID                  Later passes need not repeat the call, end or wake.
-    instead CALL CALL        The first call was new where the second was expected.
-    slow BRANCH              The branch may be reading even if it seems to be blocked.
-    endless ID               A branch spent a whole period at this position or site, so no pass waits there again.
-    quiet ID [paused]        The same for the shorter wait of a task that seemed to lead to no call.
-    arguments CALL DIGEST    The step's arguments.
-    open CALL                `wait_for_any` began this wait for an event, so it has no deadline of its own.
-    expired CALL             This wait for an event timed out after it was cancelled, so the next one is a new use.
+    history ORDER        The results up to this order precede a wait; see `history.py`.
+    skipped ID N         While N is odd, a pass has gone on to a wait without this step, so it isn't history.
+    joined               The handler makes calls from asyncio tasks of its own.
+    due ID ORDER         The call came after the suspension, so the next pass waits for it.
+    patient - ORDER      A probe has failed, perhaps because it interrupted a read, so the next pass postpones it.
+    void ID              No pass has to reach this step or wait, although its name may not show that.
+    open ID              `wait_for_any` began this wait for an event, so it has no deadline of its own.
+    arguments ID DIGEST  The step's arguments.
+    call ID …            Release 1.5 has recorded a concurrent call.
 """
 
 import hashlib
@@ -27,26 +21,11 @@ from typing import Literal
 
 from .._wire import Json
 
-Word = Literal[
-    "call",
-    "end",
-    "wake",
-    "rival",
-    "added",
-    "delay",
-    "void",
-    "instead",
-    "slow",
-    "endless",
-    "quiet",
-    "arguments",
-    "open",
-    "expired",
-]
+Word = Literal["history", "skipped", "joined", "due", "patient", "void", "open", "arguments", "call"]
 _PREFIX = "p:"
 _MAX_MARKS = 3900
-# Less important marks leave room for the others.
-_MAX_MARKS_BY_WORD = {"arguments": 1000, "rival": 2000, "end": 2800, "wake": 2800}
+# These marks only allow a warning, so they leave room for the others.
+_MAX_MARKS_FOR_ARGUMENTS = 1000
 
 
 def id_of(name: str, use: object) -> str:
@@ -58,7 +37,8 @@ class Marks:
         self.unsent: set[str] = set()
         self._count = len(granted.get("marks", ()))
         self._values: defaultdict[str, dict[str, str]] = defaultdict(dict)
-        for mark in granted.get("marks", ()):
+        # This order puts the highest number last.
+        for mark in sorted(granted.get("marks", ()), key=lambda each: (len(each), each)):
             if mark.startswith(_PREFIX):
                 word, _, rest = mark.removeprefix(_PREFIX).partition(" ")
                 subject, _, value = rest.partition(" ")
@@ -67,14 +47,15 @@ class Marks:
     def __getitem__(self, word: Word) -> dict[str, str]:
         return self._values[word]
 
-    @property
-    def have_room(self) -> bool:
-        return self._count < _MAX_MARKS
+    def add(self, word: Word, subject: str = "", value: object = "", *, into: set[str] | None = None) -> bool:
+        """Send a mark with the next report, or with the one that takes `into`. Return False if it is known.
 
-    def add(self, word: Word, subject: str, value: object = "", *, into: set[str] | None = None) -> None:
-        """Send a mark with the next report, or with the one that takes `into`. Without room, it lasts for this pass."""
-        if subject not in self._values[word]:
-            self._values[word][subject] = str(value)
-            if self._count < _MAX_MARKS_BY_WORD.get(word, _MAX_MARKS):
-                self._count += 1
-                (self.unsent if into is None else into).add(f"{_PREFIX}{word} {subject} {value}".rstrip())
+        Without room, it lasts only for this pass, and this returns False too.
+        """
+        is_new = self._values[word].get(subject) != str(value)
+        self._values[word][subject] = str(value)
+        if not is_new or self._count >= (_MAX_MARKS_FOR_ARGUMENTS if word == "arguments" else _MAX_MARKS):
+            return False
+        self._count += 1
+        (self.unsent if into is None else into).add(f"{_PREFIX}{word} {subject} {value}".rstrip())
+        return True

@@ -1,121 +1,143 @@
-"""Turns the end of a pass into its report.
+"""Turns the end of a handler into what its middleware sees, and then into a report."""
 
-A caught failure is provisional until a wait follows it, because the next step may be in a `finally` block. If the
-handler then raises the failure or snoozes, a note revokes it, and its step runs again.
-"""
+import asyncio
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
 
-from .._errors import chain_of
+from .._errors import JobStopped, JobSuspension, without_group
 from .._logs import warn
+from .._threads import post
 from .._wire import Json, present
-from .calls import Call, waits_of
+from . import races
+from .calls import Call, State, running_branch, waits_of
+from .failures import Failures
 from .handler_pass import HandlerPass
-from .journal import RETRY_NOTE, Key
+from .scheduler import Scheduler
+from .steps import Steps
+from .task_runtime import TaskRuntime
 
 
-def before_completion(handler_pass: HandlerPass) -> None:
-    """Account for the step whose failure caused this retry."""
-    granted = handler_pass.lease.granted
-    if name := granted.get("failed_step"):
-        handler_pass.store_failures([each for each in handler_pass.failures if each.key[0].replace("\n", " ") == name])
-        if not handler_pass.has_run_failed_step:
+class Outcomes:
+    def __init__(self, handler_pass: HandlerPass, failures: Failures, scheduler: Scheduler, steps: Steps) -> None:
+        self._pass, self._failures, self._scheduler, self._steps = handler_pass, failures, scheduler, steps
+        # Whether the handler has ended, and whether its middleware has too.
+        self._has_returned = self.is_closed = False
+
+    @property
+    def is_suspended(self) -> bool:
+        handler_pass = self._pass
+        if handler_pass.has_hung_try:
+            return True
+        is_failing = handler_pass.fatal or (handler_pass.retry and self._has_returned)
+        return (handler_pass.suspension is not None or handler_pass.is_probing) and not is_failing
+
+    async def run_coroutine(self, runtime: TaskRuntime, handler: Callable[[], Awaitable[None]]) -> BaseException | None:
+        """Run an asynchronous handler, which the stop signal cancels, and return the result of `finish`."""
+        handler_pass, lease = self._pass, self._pass.lease
+        raised: BaseException | None = None
+        running_branch.set(handler_pass.root)
+        runtime.is_in_handler, lease.on_stop = True, lambda: post(runtime.loop, self._scheduler.wake)
+        try:
+            lease.raise_if_stopped()
+            await handler()
+        except SystemExit as error:  # It would end the event loop.
+            raised = RuntimeError(f"the handler called sys.exit({error.code!r})")
+            raised.__cause__ = error
+        except BaseException as error:
+            raised = error
+        is_swallowed = runtime.leave_handler() and raised is None and lease.stop_reason == "shutdown"
+        is_cancelled = isinstance(raised, asyncio.CancelledError)
+        if lease.stop_reason and handler_pass.suspension is None and (is_cancelled or is_swallowed):
+            raised = JobStopped(lease.stop_reason).with_traceback(raised.__traceback__ if raised else None)
+        elif raised is None:
+            await asyncio.sleep(0)  # The tasks that the handler has just created can still make their calls.
+        try:
+            return await self.finish(raised)
+        finally:
+            handler_pass.has_ended, lease.on_stop = True, None
+
+    async def finish(self, raised: BaseException | None) -> BaseException | None:
+        """Wait for the calls that the handler has left, and return the error that its middleware sees.
+
+        After an error, only running steps finish, because their work must not overlap with the next lease.
+        """
+        handler_pass = self._pass
+        races.check_end(handler_pass, handler_pass.root, raised)
+        if handler_pass.pending or handler_pass.requests or handler_pass.is_probing:
+            handler_pass.has_ended |= raised is not None and not handler_pass.is_probing
+            handler_pass.pending[end := Call("end", "", handler_pass.root, handler_pass.root.owner)] = None
+            try:
+                await self._scheduler.park(end, State.ENDING)
+            finally:
+                del handler_pass.pending[end]
+                handler_pass.touch()
+        self._has_returned = True
+        return self._error_for(raised)
+
+    def _error_for(self, raised: BaseException | None) -> BaseException | None:
+        handler_pass = self._pass
+        if handler_pass.has_hung_try:
+            return None
+        if handler_pass.fatal or handler_pass.retry:
+            return handler_pass.retry.error if handler_pass.retry and not handler_pass.fatal else handler_pass.fatal
+        is_unwinding = handler_pass.is_probing or isinstance(raised, JobSuspension | asyncio.CancelledError)
+        if handler_pass.suspension is not None and is_unwinding:
+            return None
+        for failure, original in self._failures.originals.items():
+            if raised is not None and without_group(raised) is failure:
+                handler_pass.settled_errors.append(original)
+                return original
+        return raised
+
+    async def conclude(self, raised: BaseException | None) -> BaseException | None:
+        """Store what must precede the report, and return the error to report."""
+        handler_pass = self._pass
+        handler_pass.has_ended = self.is_closed = True
+        handler_pass.release(*handler_pass.pending, is_unwound=True)
+        if isinstance(raised, JobSuspension | asyncio.CancelledError):  # Middleware has made a call.
+            raised = self._error_for(raised)
+        if handler_pass.has_hung_try:
+            return raised
+        waits = list(waits_of(handler_pass.suspension or ()).values())
+        has_acted = handler_pass.retry or (raised is None and (waits or handler_pass.suspension is None))
+        if has_acted and not handler_pass.fatal:
+            with suppress(Exception, JobStopped):  # A failed request fails the pass.
+                await self._failures.act_on(lambda _: True)
+                if handler_pass.retry and waits:
+                    await handler_pass.begin_waits(handler_pass.suspension or (), waits)
+        return handler_pass.fatal or raised
+
+    def is_final(self, error: BaseException) -> bool:
+        """Return whether the pass makes an error final that may not say so itself."""
+        handler_pass = self._pass
+        is_own = not (handler_pass.fatal or handler_pass.retry or handler_pass.lease.stop_reason)
+        return is_own and self._failures.is_final(error, handler_pass.root)
+
+    @property
+    def failed_step(self) -> str | None:
+        """The step whose error fails the attempt. Its success renews the retry budget."""
+        handler_pass = self._pass
+        if handler_pass.interrupted_step or handler_pass.fatal:
+            return handler_pass.interrupted_step
+        calls = [handler_pass.retry, *(each.call for each in self._failures.visible_in(handler_pass.root))]
+        return next((call.failed_step for call in calls if call), None)
+
+    def suspension_report(self) -> Json:
+        handler_pass, calls, marks = self._pass, self._pass.suspension or [], self._pass.journal.marks
+        handler_pass.before_waits(calls, suspends=True)
+        delay = "0s" if handler_pass.is_woken else next((call.delay for call in calls if call.delay), None)
+        waits = list(waits_of(calls).values())
+        return present(
+            action="suspend",
+            waits=waits if waits or delay == "0s" else None,
+            delay=delay,
+            marks=sorted(marks.unsent) or None,
+        )
+
+    def warn_of_unreached_step(self) -> None:
+        granted = self._pass.lease.granted
+        if (name := granted.get("failed_step")) and not self._steps.has_run_failed_step:
             warn(
                 f'The job {granted["job_id"]} completed without reaching the step "{name}", whose failure caused its '
                 "retry. If the step is in a loop, put each item's ID in its name"
             )
-
-
-def suspension_report(handler_pass: HandlerPass) -> Json:
-    """Store the caught failures. A handler that waits has acted on them, whereas one that snoozes retries."""
-    calls, failures = handler_pass.suspension, handler_pass.failures
-    waiting = [call for call in calls if call.wait]
-    delays = [call.delay for call in calls if call.delay]
-    handled = len(failures)
-    if any(call.kind == "snooze" for call in calls):
-        handled = max((call.failures_before for call in waiting), default=0)
-    handler_pass.store_failures(failures[:handled], provisional=not waiting)
-    if revoked := _revoke(handler_pass, failures[handled:]):
-        handler_pass.warn(
-            f'snoozes after the step "{revoked[0][0]}" has failed and later steps have run. That step will run again, '
-            "but no stored step will. If the later steps replace it, use try_step and catch StepFailedError"
-        )
-    delay = next(iter(delays), None)
-    waits = list(waits_of(waiting).values())
-    marks = sorted(handler_pass.journal.marks.unsent) or None
-    return present(action="suspend", waits=waits if waits or delay == "0s" else None, delay=delay, marks=marks)
-
-
-def failure_report(handler_pass: HandlerPass, error: BaseException, report: Json) -> Json:
-    """Revoke the failures that have caused an error, and amend or replace the error's report.
-
-    An error of the handler's own can be a reaction to them, as in "3 items failed", or be unrelated. It counts as a
-    reaction if it is final, or once a later attempt gets no further.
-    """
-    journal, failures, attempt = handler_pass.journal, handler_pass.failures, handler_pass.lease.granted["attempt"]
-    if handler_pass.lease.stop_reason:
-        return report | present(step=handler_pass.interrupted_step)
-
-    def is_old(key: Key) -> bool:
-        return bool(journal.entries.get(key, {}).get("attempt", attempt) < attempt)
-
-    # The nearest cause is first. Others may only be the context, as when a step in an `except` block fails.
-    causes = [each for link in chain_of(error) for each in failures if each.error is link]
-    raised = [error, error.__cause__, *getattr(error, "exceptions", ())]
-    causes = [each for each in causes if each.error in raised] or causes[:1]
-    # An error without a cause may still wrap the failure that came just before it.
-    blamed = next(iter(causes or ([] if handler_pass.fatal else handler_pass.unhandled[-1:])), None)
-    is_undone = not handler_pass.fatal and handler_pass.has_acted_on_last_attempt(blamed)
-    if is_undone or any(each in raised for each in handler_pass.settled_errors):
-        report = {name: report[name] for name in ("action", "error", "stack_trace")} | {"final": True}
-    if causes:
-        key = causes[0].key
-        if causes[0].error in raised and key in journal.entries and journal.is_permanent(key):
-            message = (
-                f'the step "{key[0]}" failed before a wait, so only a restart runs it again: {report["error"]}. '
-                "To retry a step before the handler sees its error, use try_step"
-            )
-            return {"action": "fail", "final": True, "error": message, "stack_trace": report["stack_trace"]}
-    if blamed:
-        report["step"] = blamed.innermost_failure.key[0]
-    if not causes and not handler_pass.fatal:
-        causes = [
-            each for each in failures if report.get("final") or (not handler_pass.has_progress and is_old(each.key))
-        ]
-    revoked = _revoke(handler_pass, causes, attempt if report.get("final") else None)
-    if revoked and report.get("final"):
-        handler_pass.lease.log("A redelivery skips all stored steps. If some were undone, redeliver with restart")
-    elif revoked:
-        handler_pass.warn(
-            "raises after a step has failed and later steps have run. The failed step will run again, but no "
-            "stored step will. If the later steps undo work, use try_step and catch StepFailedError"
-        )
-        if any(map(is_old, revoked)):
-            # This pass has only replayed the failure of an earlier attempt.
-            return {"action": "suspend", "waits": [], "delay": "0s"}
-    return report
-
-
-def _revoke(handler_pass: HandlerPass, failures: list[Call], final_attempt: int | None = None) -> list[Key]:
-    journal = handler_pass.journal
-    if not (
-        stored := [each for each in failures if each.key in journal.entries and not journal.is_permanent(each.key)]
-    ):
-        return []
-    rank = min(each.rank for each in stored)
-    # A cancellation without a timeout isn't a result, so the calls that follow it don't have its rank.
-    start = min(each.since if handler_pass.cancellation_of(each) == {"timeout": None} else each.rank for each in stored)
-    # A task group cancels the siblings of a failed step, and one timeout can cancel several steps.
-    kinds = [{"timeout": None}, *filter(None, map(handler_pass.cancellation_of, stored))]
-    cancelled = (each for each in handler_pass.failures if handler_pass.cancellation_of(each) in kinds)
-    stored += [
-        each
-        for each in cancelled
-        if each.since < rank and each.rank >= int(rank) and not journal.is_permanent(each.key)
-    ]
-    if keys := sorted({key for each in stored for key in journal.last_failures(each.key)}):
-        for subject, value in (journal.marks["call"] | journal.marks["end"] | journal.marks["wake"]).items():
-            if float(value.partition(" ")[0]) >= start:
-                journal.marks.add("void", subject)
-        retried = [{"name": name, "use": use} for name, use in keys]
-        note = present(name="Retry", message="these failed steps run again", retried=retried, final=final_attempt)
-        handler_pass.store_entry(Call("step", (RETRY_NOTE, journal.next_note)), note, "failure")
-    return keys

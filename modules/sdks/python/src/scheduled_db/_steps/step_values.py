@@ -23,8 +23,11 @@ from .._values import decode, decode_stored, encode, result_hint
 from .._values.scalars import mismatch
 from .._values.untyped import Untyped
 from .._wire import Json
-from .stored_errors import loaded_classes, path_of
 from .unstored_value import UnstoredValue
+
+
+def _path_of(kind: type) -> str:
+    return f"{kind.__module__}.{kind.__qualname__}"
 
 
 def hint_of(work: Callable[..., Any]) -> Any:
@@ -116,10 +119,13 @@ class _UntypedStep(Untyped):
 
     @functools.cached_property
     def _enums(self) -> dict[str, Any]:
-        return loaded_classes(Enum)
+        classes: list[type] = [Enum]
+        for kind in classes:
+            classes += type.__subclasses__(kind)
+        return {_path_of(kind): kind for kind in classes}
 
     def write(self, value: Any, path: str, keeps_tuples: bool = False) -> Any:
-        if isinstance(value, Enum) and self._enums.get(name := path_of(type(value))) is type(value):
+        if isinstance(value, Enum) and self._enums.get(name := _path_of(type(value))) is type(value):
             content = {"enum": name, "value": self.write(value.value, path, True), "equal": value == value.value}
             return {self.key: "bytes", "value": content}
         if isinstance(value, Counter):

@@ -1,33 +1,25 @@
-"""The tries of `try_step`.
+"""The policy of one call of `try_step`.
 
 Each try is a use of an ordinary step, and a failed one is stored as that step's value. It says whether it was the last,
 and how long the backoff is, so that no crash, snooze or deployment can change what a later pass sees.
 """
 
 import inspect
-from collections.abc import Iterator
-from contextlib import contextmanager
-from functools import partial
 
-from .._errors import JobFailure, StepFailedError, summary_of, without_group
-from .._wire import Duration, present, printable, seconds, without_header_forms
-from .calls import GIVEN_UP, Call, FailedTry, running_step
+from .._errors import JobFailure, without_group
+from .._wire import Duration, Json, present, seconds, without_header_forms
+from .calls import Call, running_step
 from .handler_pass import HandlerPass
-from .waits import Sleep
 
 _MAX_ATTEMPTS = 100
 _MAX_DOUBLED_SECONDS = 3600
 _MAX_DELAY_SECONDS = 30 * 86_400
-_MAX_REASON_CHARACTERS = 512
-NO_WORK = partial(lambda: None)
 
 
 class Tries:
-    """One call of `try_step`."""
-
     def __init__(self, handler_pass: HandlerPass, name: str, work: object, attempts: int, backoff: Duration) -> None:
-        self._pass, self._name, self._attempts = handler_pass, name, attempts
-        self._number = 1
+        self._pass, self._attempts = handler_pass, attempts
+        self.number = 1
         subject = f'try_step("{name}")'
         if outer := running_step.get():
             raise handler_pass.reject(
@@ -49,24 +41,17 @@ class Tries:
         if not 0 <= self._backoff <= _MAX_DELAY_SECONDS:
             raise handler_pass.reject(f"backoff of {subject} is {backoff!r}; expected 0 seconds to 30 days")
 
-    @contextmanager
-    def catching(self, call: Call) -> Iterator[None]:
-        """Turn an error of the step's work into the call's `failed_try`."""
-        try:
-            yield
-        except Exception as raised:
-            error = without_group(raised)
-            failure = error if isinstance(error, JobFailure) else JobFailure("")
-            if not self._pass.is_active or (failure.rate_limited and not failure.final):
-                raise
-            is_last = failure.final or self._number >= self._attempts
-            call.failed_try = present(
-                key=self._pass.idempotency_key(call.identity),
-                reason=printable(summary_of(error))[:_MAX_REASON_CHARACTERS],
-                last=bool(is_last),
-                delay_ms=None if is_last else round(self._delay(failure.retry_after) * 1000),
-            )
-            self._pass.lease.log(f'Try {self._number} of the step "{self._name}" failed: {call.failed_try["reason"]}')
+    def record_of(self, call: Call, reason: str, error: BaseException | None) -> Json:
+        """Log the failure of the current try, and describe what follows it."""
+        failure = error if error is not None and isinstance(error := without_group(error), JobFailure) else None
+        is_last = bool(failure and failure.final) or self.number >= self._attempts
+        self._pass.lease.log(f'Try {self.number} of the step "{call.name}" failed: {reason}')
+        return present(
+            key=self._pass.idempotency_key(call.identity),
+            reason=reason,
+            last=is_last,
+            delay_ms=None if is_last else round(self._delay(failure.retry_after if failure else None) * 1000),
+        )
 
     def _delay(self, retry_after: Duration | None) -> float:
         if retry_after is not None:
@@ -74,19 +59,4 @@ class Tries:
                 return max(0, min(seconds("retry_after", without_header_forms(retry_after)), _MAX_DELAY_SECONDS))
             except ValueError as error:  # It may be a service's malformed header.
                 self._pass.lease.log(f"Using the usual backoff, because {error}")
-        return min(self._backoff * 2.0 ** (self._number - 1), max(self._backoff, _MAX_DOUBLED_SECONDS))
-
-    @contextmanager
-    def after(self, failed: FailedTry) -> Iterator[Sleep | str]:
-        """Provide the sleep before the next try. After the last, name an empty step, and then raise `StepFailedError`.
-
-        Completion deletes the values of steps, but keeps that name.
-        """
-        if failed.record["last"]:
-            with self._pass.after_try(failed.key, self._name + GIVEN_UP):
-                yield self._name + GIVEN_UP
-            raise self._pass.settled(StepFailedError(self._name, failed.record["reason"]))
-        self._number += 1
-        sleep = Sleep(f"{self._name} (backoff)", failed.record["delay_ms"] / 1000)
-        with self._pass.after_try(failed.key, sleep.name):
-            yield sleep
+        return min(self._backoff * 2.0 ** (self.number - 1), max(self._backoff, _MAX_DOUBLED_SECONDS))

@@ -10,7 +10,8 @@ from .._submission import new_job
 from .._task import NewJob
 from .._values import decode_stored
 from .._wire import Duration, Json, delay_text, dumps, present, route, time_text
-from .calls import MAX_NAME_LENGTH, Call
+from .calls import Call
+from .formats import MAX_NAME_LENGTH
 from .groups import ChildGroup, ChildJobs
 from .handler_pass import HandlerPass
 from .journal import Key
@@ -29,9 +30,12 @@ class Wait:
     kind: str
     name: str
 
-    def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        """Set the call's `wait` or `delay`."""
+    async def begin(self, handler_pass: HandlerPass, call: Call) -> None:
+        """Set the call's `waits` or `delay`."""
         raise NotImplementedError
+
+    async def end(self, handler_pass: HandlerPass, call: Call) -> None:
+        """Store the result, unless the server has."""
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
         return None
@@ -47,8 +51,8 @@ class Sleep(Wait):
         else:
             self._end = {"delay": delay_text("the duration", duration)}
 
-    def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        call.wait = {"name": call.key[0], "use": call.key[1], **self._end}
+    async def begin(self, handler_pass: HandlerPass, call: Call) -> None:
+        call.waits = {call.key: {"name": call.key[0], "use": call.key[1], **self._end}}
 
 
 class Snooze(Wait):
@@ -57,7 +61,7 @@ class Snooze(Wait):
     def __init__(self, delay: Duration) -> None:
         self._delay = delay_text("the delay", delay, MIN_WAIT_SECONDS)
 
-    def begin(self, handler_pass: HandlerPass, call: Call) -> None:
+    async def begin(self, handler_pass: HandlerPass, call: Call) -> None:
         call.delay = self._delay
 
 
@@ -69,8 +73,8 @@ class Event(Wait):
         self.hint = hint
         self.timeout = delay_text("timeout", timeout, MIN_WAIT_SECONDS)
 
-    def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        call.wait = event_wait(call.key, self.timeout)
+    async def begin(self, handler_pass: HandlerPass, call: Call) -> None:
+        call.waits = {call.key: event_wait(call.key, self.timeout)}
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
         if entry.get("timed_out"):
@@ -84,8 +88,9 @@ class Event(Wait):
 class Children(Wait):
     kind = "children"
 
-    def __init__(self, name: str, jobs: ChildJobs[Any], timeout: Duration | None) -> None:
+    def __init__(self, name: str, jobs: ChildJobs[Any], timeout: Duration | None, allow_incomplete: bool) -> None:
         self.name = name
+        self._allows_incomplete = allow_incomplete
         self._timeout = None if timeout is None else delay_text("timeout", timeout, MIN_WAIT_SECONDS)
         self._jobs: dict[str, NewJob[Any]] = {}
         for given, job in jobs.items() if isinstance(jobs, Mapping) else enumerate(jobs):
@@ -98,11 +103,10 @@ class Children(Wait):
                 raise ValueError(f'the group "{name}" exceeds the limit of {_MAX_CHILDREN} children')
             self._jobs[key] = new_job(job)
 
-    def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        with handler_pass.requesting(f'the group "{self.name}"'):
-            is_complete = handler_pass.journal.entries.get(call.key, {}).get("sealed") or self._add(handler_pass, call)
-        if is_complete:
-            call.wait = present(children=call.key[0], use=call.key[1], timeout=self._timeout)
+    async def begin(self, handler_pass: HandlerPass, call: Call) -> None:
+        is_sealed = handler_pass.journal.entries.get(call.key, {}).get("sealed")
+        if is_sealed or await handler_pass.request(f'the group "{self.name}"', lambda: self._add(handler_pass, call)):
+            call.waits = {call.key: present(children=call.key[0], use=call.key[1], timeout=self._timeout)}
         else:
             # The existing children may need this slot. Each pass sends the group again, so a large one waits longer.
             call.delay = f"{max(30, len(self._jobs) // 100)}s"
@@ -141,4 +145,7 @@ class Children(Wait):
         return True
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
-        return ChildGroup(handler_pass, entry, {key: job.result_hint for key, job in self._jobs.items()})
+        group = ChildGroup[Any](handler_pass, entry, {key: job.result_hint for key, job in self._jobs.items()})
+        if not self._allows_incomplete:
+            group.raise_if_incomplete()
+        return group

@@ -38,6 +38,8 @@ class Attempt:
         self.is_lost = False
         self.is_job_deleted = False
         self.has_timed_out = False
+        # Whether a try has been stored as failed while it still runs, and whether its suspension has been reported.
+        self.has_hung_try = self.is_reported = False
         self.stop_reason: StopReason | None = None
         self.stopped_at = math.inf
         self.abandoned_at = math.inf

@@ -33,6 +33,7 @@ _LINGER_SECONDS = 0.02
 # While leases are held, any outcome waits this long for others. A crash repeats the jobs that finish in this time.
 _HOLDING_LINGER_SECONDS = 0.01
 _MAX_UNCONFIRMED_REPORTS = 200
+_RESUMPTION: Json = {"action": "suspend", "waits": [], "delay": "0s"}
 
 # The handlers of all workers of this process, by cluster and execution.
 running: dict[tuple[str, str], Attempt] = {}
@@ -164,7 +165,10 @@ class Dispatcher:
 
     def _refusal(self, attempt: Attempt) -> Json | None:
         if self.abandoned:
-            if refusal := refusal_at_limit([each for each in self.attempts.values() if each.job_id == attempt.job_id]):
+            of_job = [each for each in self.attempts.values() if each.job_id == attempt.job_id]
+            # The execution's own hung tries must not keep it from handling their failure.
+            counted = [each for each in of_job if not each.has_hung_try or each.execution_id != attempt.execution_id]
+            if refusal := refusal_at_limit(counted):
                 self._lookahead += 2
                 return refusal
         if self._free_slots() <= 0:
@@ -181,7 +185,12 @@ class Dispatcher:
         if attempt is None:
             return
         if kind == "end":
-            self._end(attempt, attempt.completed_report(value))
+            is_suspended = attempt.has_hung_try and value["action"] != "suspend"
+            self._end(attempt, attempt.completed_report(dict(_RESUMPTION) if is_suspended else value))
+        elif kind == "hung":
+            attempt.has_hung_try = True
+            self._stop(attempt, "timeout")
+            self._loop.call_later(value, self._suspend_hung, attempt)
         elif kind == "stop":
             self._stop(attempt, value)
         elif kind == "deleted":
@@ -193,6 +202,13 @@ class Dispatcher:
             attempt.status |= value
             attempt.beat_within(1)
 
+    def _suspend_hung(self, attempt: Attempt) -> None:
+        """End the lease of a try that ignores its stop signal, before the work timeout uses an attempt."""
+        if attempt.token in self.attempts:
+            attempt.is_reported = attempt.is_lost = True
+            self.forget(attempt)
+            self._decline(attempt.lease, attempt.completed_report(dict(_RESUMPTION)))
+
     def _end(self, attempt: Attempt, report: Json) -> None:
         del self.attempts[attempt.token]
         self.forget(attempt)
@@ -200,7 +216,9 @@ class Dispatcher:
         self._forecast.on_end(attempt.received_at, monotonic())
         for other in self.abandoned:
             other.is_job_hanging &= other.job_id != attempt.job_id or attempt.is_abandoned
-        if report["action"] == "release":
+        if attempt.is_reported:
+            pass
+        elif report["action"] == "release":
             self._release_held(attempt.lease)
         elif report["action"] == "fail" and attempt.stop_reason == "timeout":
             self._held_reports += 1
@@ -281,7 +299,8 @@ class Dispatcher:
 
     def _report_hang(self, attempt: Attempt) -> None:
         """Send the log of an abandoned handler once its lease has ended. Any earlier, it would start a retry."""
-        if attempt.is_lost and attempt.is_abandoned and attempt.log and not self._runner.kills_handlers:
+        has_log = attempt.log and not attempt.is_reported
+        if attempt.is_lost and attempt.is_abandoned and has_log and not self._runner.kills_handlers:
             report = attempt.completed_report({"action": "fail", "error": "the handler ignored its stop signal"})
             self._reporter.send(report, lambda _: None)
 

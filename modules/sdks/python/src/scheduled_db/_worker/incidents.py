@@ -1,8 +1,10 @@
 """Failures, timeouts and kills, as records for the application's logging."""
 
+import gc
 import logging
 import sys
 from contextlib import suppress
+from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
 from typing import NamedTuple
 
 from .. import _logs
@@ -30,6 +32,23 @@ class Incident(NamedTuple):
 
     def log(self, error: BaseException | None = None) -> None:
         _logs.log(logging.ERROR, self.text, error, self.job)
+
+
+def frames_of(link: object) -> list[FrameType]:
+    """Return the frames of a coroutine and of those that it awaits, outermost first."""
+    frames: list[FrameType | None] = []
+    while link is not None:
+        if isinstance(link, CoroutineType):
+            frame, link = link.cr_frame, link.cr_await
+        elif isinstance(link, AsyncGeneratorType):
+            frame, link = link.ag_frame, link.ag_await
+        elif isinstance(link, GeneratorType):
+            frame, link = link.gi_frame, link.gi_yieldfrom
+        else:  # The results of `anext` and `__await__` have no attribute for what they wrap.
+            wrapped = (each for each in gc.get_referents(link) if isinstance(each, CoroutineType | AsyncGeneratorType))
+            frame, link = None, next(wrapped, None)
+        frames.append(frame)
+    return [each for each in frames if each]
 
 
 def flush() -> None:

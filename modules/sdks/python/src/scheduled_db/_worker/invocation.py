@@ -2,39 +2,31 @@
 
 import asyncio
 import contextvars
-import functools
 import inspect
 import sys
 import threading
 import traceback
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import (
-    AbstractAsyncContextManager,
-    AbstractContextManager,
-    AsyncExitStack,
-    ExitStack,
-    contextmanager,
-)
+from collections.abc import Callable, Sequence
+from contextlib import AbstractAsyncContextManager, AbstractContextManager, AsyncExitStack, ExitStack
 from itertools import takewhile
 from types import TracebackType
 from typing import Any
 
 from .. import _contexts, _hooks, _open_writes
-from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of, without_group
+from .._errors import ConversionError, JobFailure, JobStopped, summary_of, without_group
 from .._job import Job, running_job
 from .._lease import Lease
 from .._logs import keep_pace, warn_once
 from .._send_buffer import handler_sends
-from .._steps import outcomes
-from .._steps.async_steps import AsyncSteps
-from .._steps.inference.states import frames_of
+from .._steps.task_runtime import TaskRuntime
+from .._steps.thread_runtime import ThreadRuntime
 from .._task import AsyncTask, BaseTask
 from .._threads import WORK
 from .._values import encode
 from .._wire import Json, delay_text, dumps, present, printable, without_header_forms
-from .arguments import ArgumentReader, Arguments
+from .arguments import ArgumentReader
 from .bridge import Bridge, RunAsync
-from .incidents import Incident
+from .incidents import Incident, frames_of
 from .prefetch import is_too_late
 
 _MAX_RESULT_BYTES = 65536
@@ -70,6 +62,8 @@ class Invocation:
             return
         running_job.set(self._job)
         handler_sends.set(self.lease.sends)
+        runtime = self._job._runtime = ThreadRuntime(self.lease)
+        raised = None
         try:
             with ExitStack() as stack:
                 for factory in self._middleware:
@@ -77,12 +71,22 @@ class Invocation:
                     is_sync = isinstance(manager, AbstractContextManager)
                     stack.enter_context(manager if is_sync else Bridge(manager, run_async))
                     stack.push(self._keep_failure_context)
-                with self._suspendable():
-                    self._keep(self._call_interruptibly())
+                if (seen := self._run_function(runtime)) is not None:
+                    raise seen
         except BaseException as error:
-            self._end(error)
-        else:
-            self._end(None)
+            raised = error
+        if replay := self._job._replay:
+            raised = runtime.run(replay.outcomes.conclude(raised))
+        self._end(raised)
+
+    def _run_function(self, runtime: ThreadRuntime) -> BaseException | None:
+        """Return the error for the middleware, which sees a suspension as a normal end."""
+        raised = None
+        try:
+            self._keep(self._call_interruptibly())
+        except BaseException as error:
+            raised = error
+        return runtime.run(replay.outcomes.finish(raised)) if (replay := self._job._replay) else raised
 
     async def arun(self) -> None:
         if self._release_if_late():
@@ -90,7 +94,8 @@ class Invocation:
         running_job.set(self._job)
         handler_sends.set(self.lease.sends)
         raised = None
-        handler_pass = self._job._open_pass()
+        runtime = self._job._runtime = TaskRuntime()
+        outcomes = self._job._open().outcomes
         try:
             async with AsyncExitStack() as stack:
                 for factory in self._middleware:
@@ -100,22 +105,16 @@ class Invocation:
                     else:
                         stack.enter_context(manager)
                     stack.push(self._keep_failure_context)
-                with self._suspendable():
-                    self._job._async_steps = AsyncSteps(handler_pass)
-                    module = self._task.function.__module__ if self._task else ""
-                    create = functools.partial(self._create_coroutine, await self._argument_reader().aread())
-                    self._keep(await self._job._async_steps.run(create, str(module).partition(".")[0]))
+                if (seen := await outcomes.run_coroutine(runtime, self._run_coroutine)) is not None:
+                    raise seen
         except BaseException as error:
             raised = error
-        if (
-            raised is not None
-            or self.lease.sends
-            or handler_pass.suspension
-            or handler_pass.fatal
-            or handler_pass.unhandled
-            or handler_pass.unstored
-        ):
-            await asyncio.shield(WORK.run(self._end, raised))  # It may have to store failures.
+        try:
+            raised = await outcomes.conclude(raised)
+        except asyncio.CancelledError as error:  # The event loop is closing.
+            raised = error
+        if raised is not None or self.lease.sends:
+            await asyncio.shield(WORK.run(self._end, raised))  # It may have to wait for the log or the buffer.
         else:
             self._end(None)
 
@@ -136,9 +135,9 @@ class Invocation:
         if kind and not self._failure_context:
             self._failure_context = _contexts.snapshot(contextvars.copy_context())
 
-    def _create_coroutine(self, arguments: Arguments) -> Any:
-        self._coroutine = self._call(*arguments)
-        return self._coroutine
+    async def _run_coroutine(self) -> None:
+        self._coroutine = coroutine = self._call(*await self._argument_reader().aread())
+        self._keep(await coroutine)
 
     def _existing_task(self) -> BaseTask[..., Any]:
         if self._task is None:
@@ -165,17 +164,6 @@ class Invocation:
         finally:
             self.lease.thread = None
 
-    @contextmanager
-    def _suspendable(self) -> Iterator[None]:
-        """Show middleware a suspension as a normal end, and a recorded failure as an exception."""
-        try:
-            yield
-        except JobSuspension:
-            if not self._job._pass:
-                raise
-        if self._job._pass and self._job._pass.fatal:
-            raise self._job._pass.fatal
-
     def _keep(self, value: object) -> None:
         if inspect.iscoroutine(value):
             value.close()
@@ -201,27 +189,26 @@ class Invocation:
         self.lease.host.notify("end", self.lease.token, report)
 
     def _report(self, error: BaseException | None) -> Json:
-        if self._job._pass or "failed_step" in self.lease.granted:
-            handler_pass = self._job._open_pass()
-            handler_pass.has_ended = True
-            error = handler_pass.fatal or error
-            if error is not None:
-                return outcomes.failure_report(handler_pass, error, self._failure(error))
-            if handler_pass.suspension:
-                return outcomes.suspension_report(handler_pass)
-            outcomes.before_completion(handler_pass)
+        outcomes = self._job._open().outcomes if self._job._replay or "failed_step" in self.lease.granted else None
         if error is not None:
-            return self._failure(error)
+            report = self._failure(error, is_final=bool(outcomes and outcomes.is_final(error)))
+            return report | present(step=outcomes and outcomes.failed_step)
+        if outcomes:
+            if outcomes.is_suspended:
+                return outcomes.suspension_report()
+            outcomes.warn_of_unreached_step()
         if self._is_result_dropped or (self._result is not None and not _fits(self._result)):
             return {"action": "complete", "result_truncated": True}
         return present(action="complete", result=self._result)
 
-    def _failure(self, error: BaseException) -> Json:
+    def _failure(self, error: BaseException, *, is_final: bool = False) -> Json:
         parts = (part if len(part) < 2000 else f"{part[:2000]}…\n" for part in traceback.format_exception(error))
         trace = printable("".join(parts))[-_MAX_TRACE_CHARACTERS:].rstrip()
         error = without_group(error)
         report: Json = {"action": "fail", "error": printable(summary_of(error)), "stack_trace": trace}
-        if isinstance(error, JobFailure):
+        if is_final:
+            report["final"] = True
+        elif isinstance(error, JobFailure):
             report |= _retry_fields(error)
         if not isinstance(error, JobStopped) and not self.lease.stop_reason:
             is_retry = "retry_after" in report

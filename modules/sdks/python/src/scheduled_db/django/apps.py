@@ -1,7 +1,7 @@
 """Attaches Django's transactions and connections to every `App`."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Collection, Coroutine, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager, suppress
 from contextvars import Context
 from typing import Any
@@ -110,6 +110,23 @@ class _Django(_hooks.Framework):
         if _hooks.fixture:  # Handlers share the test's connection.
             return ()
         return [_own_connections] if is_async else [_fresh_connections]
+
+    def test_connections(self) -> Collection[Any]:
+        return [each for each in connections.all(initialized_only=True) if _hooks.fixture and each.connection]
+
+    @contextmanager
+    def branch_thread(self, test_connections: Collection[Any]) -> Iterator[None]:
+        _forget_caches()
+        for each in test_connections:
+            each.inc_thread_sharing()
+            connections[each.alias] = each
+        try:
+            yield
+        finally:
+            for each in test_connections:
+                each.dec_thread_sharing()
+                del connections[each.alias]
+            connections.close_all()
 
     def run_in_test(self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None], context: Context) -> None:
         async def run() -> None:

@@ -1,15 +1,14 @@
 """Runs the programs of resumable.yaml, which describes their operations."""
 
 import asyncio
+from functools import partial
 from pathlib import Path
 
-from scheduled_db import JobFailure, current_job
+from scheduled_db import JobFailure, StepFailedError, current_job
 
 
 class Declined(Exception):
-    def __init__(self, status):
-        super().__init__("declined")
-        self.status = status
+    pass
 
 
 def record(text):
@@ -24,7 +23,7 @@ async def work(name, operation):
     # Earlier runs may have been in other processes.
     runs = [line.split(" ", 2)[::2] for line in Path("events").read_text().splitlines()]
     if runs.count([current_job().id, name]) <= operation.get("fails", 0):
-        raise Declined(402)
+        raise JobFailure("declined", final=True) if operation.get("final") else Declined("declined")
     return name
 
 
@@ -40,6 +39,8 @@ def add_script(app):
 async def apply(script, operation, previous):
     job = current_job()
     match operation:
+        case {"step": name, "tries": tries}:
+            return await job.atry_step(name, partial(work, name, operation), attempts=tries)
         case {"step": name}:
             return await job.astep(name, work, name, operation)
         case {"note": name}:
@@ -53,10 +54,12 @@ async def apply(script, operation, previous):
                 return await job.await_for_event(name, str, timeout=timeout)
             except TimeoutError:
                 return "timed out"
+        case {"any": name, "events": events, "timeout": timeout}:
+            answer = await job.await_for_any(name, events, timeout=timeout)
+            return f"{answer.event}:{answer.value}" if answer.event else "timed out"
         case {"children": name, "jobs": programs}:
-            group = await job.achildren(name, map(script.job, programs), timeout=operation.get("timeout"))
-            if operation.get("require"):
-                group.raise_if_incomplete()
+            options = {"timeout": operation.get("timeout"), "allow_incomplete": operation.get("allow", False)}
+            group = await job.achildren(name, map(script.job, programs), **options)
             return "timed out" if group.timed_out else ",".join([describe(child) async for child in group])
         case {"call": name, "job": program}:
             return await job.acall(name, script.using(queue=operation.get("queue")).job(program))
@@ -65,17 +68,12 @@ async def apply(script, operation, previous):
         case {"try": program, "catch": fallback}:
             try:
                 return await script(program)
-            except Declined as error:
-                assert error.status == 402
+            except StepFailedError:
                 return await script(fallback)
         case {"repeat": count, "do": program}:
             return await script(program * count)
         case {"all": programs}:
-            return ",".join(await asyncio.gather(*map(script, programs)))
-        case {"race": waits}:
-            branches = [asyncio.create_task(script([wait])) for wait in waits]
-            [winner], _ = await asyncio.wait(branches, return_when=asyncio.FIRST_COMPLETED)
-            return winner.result()
+            return ",".join(await job.aall(partial(script, each) for each in programs))
     raise JobFailure(f"unknown operation {operation}", final=True)
 
 
