@@ -125,18 +125,35 @@ def test_a_branch_that_reads_is_not_delayed_by_the_wait_of_another(seconds):
     assert (execution.stalls, execution.log) == (0, [])
 
 
-def test_waits_can_share_a_semaphore():
+@pytest.mark.parametrize(("read_seconds", "passes"), [(0, 4), (0.1, 6)])
+def test_waits_can_share_a_semaphore(read_seconds, passes):
     async def flow(job):
         limiter = asyncio.Semaphore(1)
 
         async def branch(name):
             async with limiter:
+                read_seconds and await asyncio.sleep(read_seconds)
                 await job.asleep(name, "1h")
 
         await job.aall(partial(branch, name) for name in "abc")
 
     execution = Execution().run(flow)
-    assert (execution.outcome, execution.passes, execution.stalls) == ("completed", 4, 0)
+    assert (execution.outcome, execution.passes, execution.leased_seconds < 15) == ("completed", passes, True)
+
+
+def test_a_branch_that_waits_for_another_holds_back_only_one_suspension():
+    async def flow(job):
+        is_rested = asyncio.Event()
+
+        async def rest():
+            for _ in range(3):
+                await job.asleep("night", "8h")
+            is_rested.set()
+
+        await job.aall([rest, is_rested.wait])
+
+    execution = Execution().run(flow)
+    assert (execution.outcome, execution.leased_seconds < 70) == ("completed", True)
 
 
 @pytest.mark.parametrize("join", JOINS)
@@ -245,6 +262,16 @@ def test_a_call_that_nothing_awaits_still_finishes(effect):
         tasks.append(asyncio.create_task(job.astep("mail", effect, "mail", 1)))
 
     assert (Execution().run(flow).outcome, effect) == ("completed", ["mail", "mail"])
+
+
+def test_a_final_failure_that_nothing_awaits_fails_the_execution():
+    tasks = []
+
+    async def flow(job):
+        tasks.append(asyncio.create_task(job.astep("mail", decline)))
+
+    execution = Execution().run(flow)
+    assert (execution.errors, execution.steps) == (["declined"], {})
 
 
 def test_a_sequential_handler_sends_one_request_per_call_and_waits_for_no_timer():

@@ -107,6 +107,15 @@ def test_an_uncaught_failure_is_reported_as_its_original_error(kind, effect):
     assert (report["error"], report["step"], report["final"]) == ("ConnectionResetError: [Errno 104] a", "a", True)
 
 
+def test_a_read_that_fails_after_a_caught_failure_is_retried_without_the_step(kind, effect):
+    async def flow(job):
+        with suppress(StepFailedError):
+            await job.astep("card", decline, effect, "card")
+        effect("read", 1)
+
+    assert (Execution().run(as_handler(kind, flow)).outcome, effect) == ("completed", ["card", "read", "read"])
+
+
 def test_a_rate_limit_is_not_final_in_the_last_attempt(effect):
     def call():
         raise JobFailure("429", rate_limited=True)

@@ -21,6 +21,7 @@ from simulation import HOUR, Execution
 from support import as_handler, run_synchronously
 
 from scheduled_db import JobFailure, StepFailedError
+from scheduled_db._steps import patience
 from scheduled_db._steps.failures import Failures
 from scheduled_db._steps.handler_pass import HandlerPass
 from scheduled_db._steps.history import History
@@ -96,9 +97,15 @@ class Trial:
         self.execution = Execution(
             events=self.program.sent_at,
             faults=faults if "kills" in conditions else {},
-            queued=lambda: random.uniform(0, 100 * HOUR) if "outages" in conditions and random.random() < 0.25 else 0,
+            queued=self.before_pass,
             seed=seed,
         )
+
+    def before_pass(self):
+        """Return the length of an outage. Other code runs in a new process, which remembers nothing."""
+        if self.execution.passes + 1 == self.deployed_at or any(map(is_stop, self.execution.errors[-1:])):
+            patience._proofs.clear()
+        return self.random.uniform(0, 100 * HOUR) if "outages" in self.conditions and self.random.random() < 0.25 else 0
 
     @property
     def is_deployed(self):

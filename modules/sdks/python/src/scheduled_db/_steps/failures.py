@@ -4,7 +4,6 @@ A failure is stored only when the handler acts on it. A redelivery therefore run
 that has been undone or replaced.
 """
 
-import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -24,16 +23,6 @@ class Failure:
     # The value to store for a failed try, or None for a plain step.
     failed_try: Json | None
     error: StepFailedError
-    # Whether `job.all` has raised an earlier branch's error instead.
-    is_hidden: bool = False
-
-    @property
-    def is_visible(self) -> bool:
-        """Whether an error of the handler can be its reaction. A task that catches a failure keeps it to itself."""
-        task = self.call.caller
-        if self.call.is_native and isinstance(task, asyncio.Task):
-            return not self.is_hidden and task.done() and not task.cancelled() and task.exception() is not None
-        return not self.is_hidden
 
 
 def is_rate_limit(error: BaseException) -> bool:
@@ -94,9 +83,6 @@ class Failures:
         self.unstored = [each for each in self.unstored if each not in failures]
         return bool(failures)
 
-    def visible_in(self, branch: Branch) -> list[Failure]:
-        return [each for each in self.unstored if branch in each.call.branch.path and each.is_visible]
-
     def read_is_last_attempt(self) -> bool:
         self._has_read_last_attempt, self._has_acted_on_last_attempt = self._pass.is_budget_spent, False
         return self._has_read_last_attempt or self._pass.branch.is_handling_failure
@@ -105,14 +91,13 @@ class Failures:
         """A step may undo work in the last attempt. If it renews the budget, a retry must still not go on."""
         self._has_acted_on_last_attempt = self._has_read_last_attempt
 
-    def is_final(self, error: BaseException, branch: Branch) -> bool:
-        """Return whether an error that has left a branch ends the execution, whatever attempts are left."""
+    def is_final(self, error: BaseException) -> bool:
+        """Return whether an error of the handler or a branch ends the execution, whatever attempts are left."""
         if is_rate_limit(error) or isinstance(error, JobStopped):
             return False
         settled = self._pass.settled_errors
         return (
             says_final(error)
             or self._has_acted_on_last_attempt
-            or bool(self.visible_in(branch))
             or any(link is each for link in chain_of(error, contexts=False) for each in settled)
         )

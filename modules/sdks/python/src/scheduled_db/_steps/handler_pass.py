@@ -51,7 +51,7 @@ class HandlerPass:
         self.margin = min(_TIMEOUT_MARGIN_SECONDS, self.work_timeout / 4)
         self.deadline = runtime.started_at + self.work_timeout - self.margin
         self.requests = 0
-        self._active_at = runtime.now()
+        self.active_at = runtime.now()
         self._is_budget_reset = False
         self._report_slots = threading.Semaphore(_MAX_CONCURRENT_REPORTS)
 
@@ -78,12 +78,12 @@ class HandlerPass:
 
     def touch(self) -> None:
         """Note activity, and wake the scheduler."""
-        self._active_at = self.runtime.now()
+        self.active_at = self.runtime.now()
         self.runtime.wake(self)
 
     def time_left(self, idle_seconds: float) -> float:
         """Return the time until the pass has been idle for this long, or is about to time out."""
-        return max(0, min(self._active_at + idle_seconds, self.deadline) - self.runtime.now())
+        return max(0, min(self.active_at + idle_seconds, self.deadline) - self.runtime.now())
 
     def release(self, *calls: Call, is_unwound: bool = False) -> None:
         """Let parked calls continue, or make them raise."""

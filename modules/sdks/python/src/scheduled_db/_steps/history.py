@@ -60,14 +60,11 @@ class History:
         skipped = self._marks["skipped"]
         return int(skipped.get(id_of(*key), 0)) if skipped else 0
 
-    def _forget(self, key: Key) -> None:
+    def reach(self, key: Key) -> None:
+        self.reached.add(key)
         self._missing.pop(key, None)
         self._waits.pop(key, None)
         self._recent.discard(key)
-
-    def reach(self, key: Key) -> None:
-        self.reached.add(key)
-        self._forget(key)
         if (skips := self._skips(key)) % 2:
             self._marks.add("skipped", id_of(*key), skips + 1)
 
@@ -75,7 +72,7 @@ class History:
         names = [stored_name(name), stored_name(name + DECISION)] if isinstance(name, str) else []
         for key in [*self._missing, *self._waits, *self._recent]:
             if key[0] in names or (isinstance(name, re.Pattern) and name.search(key[0])):
-                self._forget(key)
+                self.reach(key)
 
     def before_wait(self) -> None:
         """Keep the steps that this pass has passed by from becoming history through the next report."""
@@ -83,12 +80,13 @@ class History:
             self._marks.add("skipped", id_of(*key), self._skips(key) + 1)
         self._recent.clear()
 
+    def lacks_before(self, order: int) -> bool:
+        return any(each.get("order", order) < order for each in self._missing.values())
+
     def obstacle(self, call: Call) -> Key | None:
-        """Return a stored call that the pass must reach before this one continues."""
-        if entry := self._journal.entries.get(call.key):
-            # Only failures get here with an order. One can cancel a task group before its earlier steps are reached.
-            order = entry.get("order", 0)
-            return next((key for key, each in self._missing.items() if each.get("order", order) < order), None)
+        """Return a stored call that the pass must reach before this one starts."""
+        if call.key in self._journal.entries:
+            return None
         if call.kind == "wait" and (call.key[0].removesuffix(DECISION) + DEADLINE, call.key[1]) in self._positions:
             return None
         if self._missing:

@@ -60,9 +60,6 @@ class Join:
         if not self._pass.is_active or (self._pass.is_probing and any(isinstance(e, interruptions) for _, e in errors)):
             self._pass.unwind()
         self._call.branch.is_handling_failure = bool(errors) and errors[0][0].is_handling_failure
-        for branch, _ in errors[1:]:
-            for failure in self._failures.visible_in(branch):
-                failure.is_hidden = True
         if errors:
             self._call.branch.has_broken_join |= self._call.is_native
             raise errors[0][1]
@@ -108,7 +105,7 @@ class Join:
                 await self._failures.act_on(lambda each: branch in each.path)
         except BaseException as error:
             branch.error = error
-            is_own = isinstance(error, Exception) and not (branch.is_unwound or self._failures.is_final(error, branch))
+            is_own = isinstance(error, Exception) and not (branch.is_unwound or self._failures.is_final(error))
             if is_own and handler_pass.is_probing and handler_pass.is_active:  # That is why history is missing.
                 handler_pass.suspension, handler_pass.retry = [], Call("all", "", branch, error=error)
         races.check_end(handler_pass, branch, branch.error)

@@ -7,7 +7,9 @@ applies.
     history ORDER        The results up to this order precede a wait; see `history.py`.
     skipped ID N         While N is odd, a pass has gone on to a wait without this step, so it isn't history.
     joined               The handler makes calls from asyncio tasks of its own.
-    due ID ORDER         The call came after the suspension, so the next pass waits for it.
+    late ID MS           The call came after the suspension, so later passes wait for it for this many milliseconds.
+    vain ID MS           A pass has waited that long, and the call didn't come.
+    endless              A suspension has waited in vain for a branch to end, so later ones cancel such branches.
     patient - ORDER      A probe has failed, perhaps because it interrupted a read, so the next pass postpones it.
     void ID              No pass has to reach this step or wait, although its name may not show that.
     open ID              `wait_for_any` began this wait for an event, so it has no deadline of its own.
@@ -21,7 +23,9 @@ from typing import Literal
 
 from .._wire import Json
 
-Word = Literal["history", "skipped", "joined", "due", "patient", "void", "open", "arguments", "call"]
+Word = Literal[
+    "history", "skipped", "joined", "late", "vain", "endless", "patient", "void", "open", "arguments", "call"
+]
 _PREFIX = "p:"
 _MAX_MARKS = 3900
 # These marks only allow a warning, so they leave room for the others.

@@ -65,12 +65,16 @@ class Outcomes:
         races.check_end(handler_pass, handler_pass.root, raised)
         if handler_pass.pending or handler_pass.requests or handler_pass.is_probing:
             handler_pass.has_ended |= raised is not None and not handler_pass.is_probing
+            left_behind = [] if handler_pass.root.has_broken_join else [each.caller for each in handler_pass.pending]
             handler_pass.pending[end := Call("end", "", handler_pass.root, handler_pass.root.owner)] = None
             try:
                 await self._scheduler.park(end, State.ENDING)
             finally:
                 del handler_pass.pending[end]
                 handler_pass.touch()
+            if raised is None and handler_pass.is_active:
+                ended = (each for each in left_behind if isinstance(each, asyncio.Task) and each.done())
+                raised = next((each.exception() for each in ended if not each.cancelled() and each.exception()), None)
         self._has_returned = True
         return self._error_for(raised)
 
@@ -99,8 +103,11 @@ class Outcomes:
         if handler_pass.has_hung_try:
             return raised
         waits = list(waits_of(handler_pass.suspension or ()).values())
-        has_acted = handler_pass.retry or (raised is None and (waits or handler_pass.suspension is None))
-        if has_acted and not handler_pass.fatal:
+        if raised is None:
+            has_acted = bool(waits) or handler_pass.suspension is None
+        else:  # A retry must not give a caught failure further tries.
+            has_acted = not (self.is_final(raised) or handler_pass.is_budget_spent or handler_pass.lease.stop_reason)
+        if (has_acted or handler_pass.retry) and not handler_pass.fatal:
             with suppress(Exception, JobStopped):  # A failed request fails the pass.
                 await self._failures.act_on(lambda _: True)
                 if handler_pass.retry and waits:
@@ -111,7 +118,7 @@ class Outcomes:
         """Return whether the pass makes an error final that may not say so itself."""
         handler_pass = self._pass
         is_own = not (handler_pass.fatal or handler_pass.retry or handler_pass.lease.stop_reason)
-        return is_own and self._failures.is_final(error, handler_pass.root)
+        return is_own and self._failures.is_final(error)
 
     @property
     def failed_step(self) -> str | None:
@@ -119,7 +126,7 @@ class Outcomes:
         handler_pass = self._pass
         if handler_pass.interrupted_step or handler_pass.fatal:
             return handler_pass.interrupted_step
-        calls = [handler_pass.retry, *(each.call for each in self._failures.visible_in(handler_pass.root))]
+        calls = [handler_pass.retry, *(each.call for each in self._failures.unstored)]
         return next((call.failed_step for call in calls if call), None)
 
     def suspension_report(self) -> Json:

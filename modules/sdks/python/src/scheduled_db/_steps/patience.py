@@ -14,7 +14,7 @@ from collections.abc import Collection
 
 from .. import _hooks
 from .._lease import Lease
-from .calls import Call, State
+from .calls import Branch, Call, State
 from .formats import DECISION
 from .handler_pass import HandlerPass
 from .journal import Key
@@ -41,18 +41,36 @@ class Patience:
         self._pass, self._journal, self._marks = handler_pass, handler_pass.journal, handler_pass.journal.marks
         # Whether the handler is known to make calls from tasks of its own.
         self.is_native = handler_pass.runtime.is_async and bool(self._marks["joined"] or self._marks["call"])
-        self._due = dict(self._marks["due"])
+        # The calls that have been late in earlier passes, and that this pass waits for.
+        self._late = {each: ms for each, ms in self._marks["late"].items() if self._marks["vain"].get(each) != ms}
+        self._idle_since = 0.0
+        # What each branch has awaited when the pass last unwound some calls, and the branches that this has freed.
+        self._awaited: dict[Branch, object] = {}
+        self._freed: set[Branch] = set()
         self._counts: Counter[str] = Counter()
         self._probed: list[Call] = []
 
-    def note_call(self, call: Call, *, is_late: bool = False) -> None:
+    def set_unwinding(self, is_unwinding: bool) -> None:
+        """Note the start or the end of a turn that unwinds calls. A branch that moves in it was behind a limiter."""
+        awaited_by = self._pass.runtime.awaited_by
+        self._freed.update(
+            branch for branch, awaited in self._awaited.items() if awaited_by(branch.owner) is not awaited
+        )
+        self._awaited = {branch: awaited_by(branch.owner) for branch in self._pass.branches} if is_unwinding else {}
+
+    def note_call(self, call: Call) -> None:
         """If the call came too late for this pass, begin another, which waits for it."""
-        if not self._pass.runtime.is_async:
+        handler_pass = self._pass
+        if not handler_pass.runtime.is_async:
             return
         self._counts[name := str(call)] += 1
-        if self._due or is_late:
-            self._due.pop(subject := id_of(name, self._counts[name]), None)
-            self._pass.is_woken |= is_late and self._marks.add("due", subject, self._journal.cursor)
+        self._late.pop(subject := id_of(name, self._counts[name]), None)
+        if handler_pass.suspension and not (handler_pass.is_woken or call.branch.is_unwound or self._awaited):
+            earlier = int(self._marks["late"].get(subject, 0))
+            if not earlier or call.branch not in self._freed:
+                seconds = GRACE_SECONDS + 2 * (handler_pass.runtime.now() - self._idle_since)
+                milliseconds = min(max(round(seconds * 1000), earlier + 1), PATIENCE_SECONDS * 1000)
+                handler_pass.is_woken = self._marks.add("late", subject, milliseconds)
         if call.is_native:
             self.is_native = self._pass.has_concurrency = True
             self._marks.add("joined")
@@ -69,9 +87,14 @@ class Patience:
         """Return how long to wait for further calls."""
         if not self._has_reader():
             return 0
-        is_awaited = not self._pass.runtime.is_async or str(self._journal.cursor) in self._due.values()
-        if left := self._pass.time_left(PATIENCE_SECONDS if is_awaited and not is_retry else GRACE_SECONDS):
+        longest = (
+            max(map(int, self._late.values()), default=0) / 1000 if self._pass.runtime.is_async else PATIENCE_SECONDS
+        )
+        if left := self._pass.time_left(GRACE_SECONDS if is_retry else max(GRACE_SECONDS, longest)):
             return left
+        self._idle_since = self._pass.active_at
+        for subject, milliseconds in self._late.items() if not is_retry else ():
+            self._marks.add("vain", subject, milliseconds)
         # The lease has run out, but the pass has made progress, so the next one has more time.
         has_progress = self._journal.cursor > self._pass.lease.granted.get("last_order", 0)
         self._pass.is_woken |= has_progress and self._pass.runtime.now() >= self._pass.deadline

@@ -82,8 +82,7 @@ class Replay:
 
     async def _enter(self, call: Call) -> None:
         handler_pass, scheduler = self._pass, self._scheduler
-        is_late = bool(handler_pass.suspension) and not (call.branch.is_unwound or scheduler.is_unwinding)
-        scheduler.patience.note_call(call, is_late=is_late)
+        scheduler.patience.note_call(call)
         if handler_pass.is_active and handler_pass.runtime.is_async:
             races.refuse_overlap(handler_pass, call)
         handler_pass.pending[call] = None

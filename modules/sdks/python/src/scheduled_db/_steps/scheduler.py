@@ -33,8 +33,6 @@ class Scheduler:
         self._pass, self._failures = handler_pass, failures
         self._journal, self._runtime = handler_pass.journal, handler_pass.runtime
         self.patience = Patience(handler_pass)
-        # True until the handler has reacted to an unwinding, which can free the permits of a limiter.
-        self.is_unwinding = False
         self._has_task = False
         self._begun: set[Key] = set()
         self._check_at = math.inf
@@ -71,7 +69,7 @@ class Scheduler:
     async def _drive(self, is_done: Callable[[], bool]) -> None:
         while True:
             await self._runtime.settle()
-            self.is_unwinding = False
+            self.patience.set_unwinding(False)
             try:
                 pause = await self._turn() if self._pass.is_active else self._unwind()
             except (Exception, JobStopped) as error:
@@ -101,10 +99,12 @@ class Scheduler:
             return 0
         if handler_pass.is_busy:
             return await self._watch(math.inf)
-        waiting, held = handler_pass.calls(State.WAITING), new + handler_pass.calls(State.FINISHED)
-        retry = self._retry(waiting, held)
-        if handler_pass.is_probing or (held and not retry):
-            return await self._watch(self.patience.on_stall(held))
+        if handler_pass.calls(State.FINISHED):
+            return await self._watch(handler_pass.time_left(GRACE_SECONDS))
+        waiting = handler_pass.calls(State.WAITING)
+        retry = self._retry(waiting, new)
+        if handler_pass.is_probing or (new and not retry):
+            return await self._watch(self.patience.on_stall(new))
         if retry or waiting:
             if pause := self.patience.before_suspension(is_retry=bool(retry)):
                 return await self._watch(pause)
@@ -132,10 +132,11 @@ class Scheduler:
         return int(self._journal.entries.get(call.key, {}).get("order", self._journal.cursor))
 
     def _is_deliverable(self, call: Call) -> bool:
+        """A stored failure can cancel a task group, so the group's earlier steps get a moment to be reached."""
         if not call.is_native or not (entry := self._journal.finished(call.key)):
             return True
         raises = final_reason_in(entry) is not None or entry.get("completed", 0) < entry.get("total", 0)
-        return not (raises and self._pass.history.obstacle(call))
+        return not (raises and self._pass.history.lacks_before(entry["order"]) and self._pass.time_left(GRACE_SECONDS))
 
     def _retry(self, waiting: list[Call], held: list[Call]) -> Call | None:
         """Return a call whose error fails the attempt unseen."""
@@ -144,7 +145,7 @@ class Scheduler:
         for join in self._pass.calls(State.JOINING) if waiting or held else ():
             for branch in join.branches:
                 # A final error is kept until the join ends. So is any in the last attempt, unless the join can't end.
-                if (error := branch.error) is not None and not self._failures.is_final(error, branch):
+                if (error := branch.error) is not None and not self._failures.is_final(error):
                     if held or is_rate_limit(error) or not self._pass.is_budget_spent:
                         return Call("all", "", branch, error=error)
         return None
@@ -169,19 +170,22 @@ class Scheduler:
         if handler_pass.is_busy and not is_stopped:
             return math.inf
         left, branches = handler_pass.time_left(PATIENCE_SECONDS), list(handler_pass.branches)
-        if left and handler_pass.suspension and not (handler_pass.retry or handler_pass.fatal or is_stopped):
+        if handler_pass.suspension and not (handler_pass.retry or handler_pass.fatal or is_stopped):
+            if not left and self._runtime.is_async:
+                self._journal.marks.add("endless")
             # A branch that is reading continues, so that its next call can wake the execution.
-            branches = [handler_pass.root, *(call.branch for call in handler_pass.pending)]
+            if not self._journal.marks["endless"]:
+                branches = [handler_pass.root, *(call.branch for call in handler_pass.pending)]
         for branch in branches:
             branch.is_unwound = True
         # Cancelling only the calls would let `gather(return_exceptions=True)` or a `TaskGroup` continue.
         callers = [call.caller for call in handler_pass.calls(State.RUNNING) if is_stopped]
         for owners in ([each.owner for each in branches], callers):
             if sum(map(self._runtime.cancel, owners)):
-                self.is_unwinding = True
+                self.patience.set_unwinding(True)
                 return 0
         if parked := handler_pass.calls(*_PARKED):
-            self.is_unwinding = True
+            self.patience.set_unwinding(True)
             handler_pass.release(*parked, is_unwound=True)
             return 0
         if handler_pass.is_busy:

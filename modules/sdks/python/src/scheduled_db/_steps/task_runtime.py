@@ -114,6 +114,10 @@ class TaskRuntime:
     def is_cancelled(self) -> bool:
         return bool((task := asyncio.current_task()) and task.cancelling())
 
+    def awaited_by(self, owner: object) -> object:
+        """Return a value that changes whenever a task continues."""
+        return getattr(owner, "_fut_waiter", None)
+
     def has_tasks_besides(self, known: Collection[object]) -> bool:
         """Return whether the handler may have further tasks."""
         return any(map(self._may_be_ours, asyncio.all_tasks().difference(known, self._tasks)))

@@ -110,5 +110,8 @@ class ThreadRuntime:
     def is_cancelled(self) -> bool:
         return False
 
+    def awaited_by(self, owner: object) -> object:
+        return None
+
     def has_tasks_besides(self, known: Collection[object]) -> bool:
         return False
