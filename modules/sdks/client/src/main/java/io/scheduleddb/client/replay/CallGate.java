@@ -10,8 +10,6 @@ final class CallGate {
   private static final int MAX_REFUSED_CALLS = 5000;
 
   private static final Duration REFUSAL_PAUSE = Duration.ofMillis(100);
-  private static final String OTHER_THREAD =
-      "%s was called on a thread that is not the handler's; run concurrent calls with job.all(() -> job.step(...), () -> job.sleep(...)), and wait for the first of several events with waitForAny";
 
   private final PassState pass;
   private final StepNames names;
@@ -61,7 +59,7 @@ final class CallGate {
       pass.host.warn("ended", "calls %s after it has ended, which has no effect".formatted(call));
       throw new IllegalStateException(endedAs);
     } else if (branch == null || (caller != null && !caller.equals(Thread.currentThread()))) {
-      throw pass.fail(pass.host.newFailure(OTHER_THREAD.formatted(call), false));
+      throw pass.fail(pass.host.newFailure("%s was called on a thread that is not the handler's; run concurrent calls with job.all(() -> job.step(...), () -> job.sleep(...)), and wait for the first of several events with waitForAny".formatted(call), false));
     }
     return branch;
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.text.ErrorText;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,16 +26,15 @@ final class FinalFailures {
 
   private static final class Unstored {
     final String step;
+    final Throwable error;
     final List<NewStep> records;
     final AtomicBoolean isTaken = new AtomicBoolean();
     final CompletableFuture<Boolean> sent = new CompletableFuture<>();
     Branch owner;
 
-    /** False if {@code all} has thrown the exception of another branch instead. */
-    boolean isSeen = true;
-
-    Unstored(String step, List<NewStep> records, Branch owner) {
+    Unstored(String step, Throwable error, List<NewStep> records, Branch owner) {
       this.step = step;
+      this.error = error;
       this.records = records;
       this.owner = owner;
     }
@@ -64,7 +64,7 @@ final class FinalFailures {
               .filter(each -> !pass.stored.isDone(each.id()))
               .toList();
       if (!records.isEmpty()) {
-        unstored.add(new Unstored(id.name(), records, branch));
+        unstored.add(new Unstored(id.name(), error, records, branch));
       }
       if (original != null) {
         originals.put(error, original);
@@ -79,19 +79,15 @@ final class FinalFailures {
   }
 
   /** Passes the failures of a branch that has ended on to its parent. */
-  void handOver(Branch branch, Branch parent, boolean isThrown) {
-    for (Unstored each : unstored) {
-      if (each.owner.equals(branch)) {
-        each.owner = parent;
-        each.isSeen &= isThrown;
-      }
-    }
+  void handOver(Branch branch, Branch parent) {
+    unstored.stream().filter(each -> each.owner.equals(branch)).forEach(each -> each.owner = parent);
   }
 
-  /** Returns the latest step whose failure a branch has received, and hasn't acted on. */
-  Optional<String> unhandledIn(Branch branch) {
-    return unstored.reversed().stream()
-        .filter(each -> each.isSeen && each.owner.equals(branch))
+  /** Returns the step whose unstored failure has caused an exception. */
+  Optional<String> causeOf(Throwable thrown) {
+    List<Throwable> chain = ErrorText.chain(thrown);
+    return unstored.stream()
+        .filter(each -> chain.contains(each.error))
         .map(each -> each.step)
         .findFirst();
   }
@@ -102,9 +98,7 @@ final class FinalFailures {
     PassHost host = pass.host;
     boolean isKept =
         !host.isRateLimit(error)
-            && (host.isFinal(error)
-                || (!host.isStopped()
-                    && (host.isLastAttempt() || unhandledIn(failed).isPresent())));
+            && (host.isFinal(error) || (host.isLastAttempt() && !host.isStopped()));
     return isKept ? Stream.empty() : Stream.of(new Ending.Retry(null, error));
   }
 

@@ -110,7 +110,7 @@ final class Join<T extends @Nullable Object> {
         throw pass.unwind(parent);
       }
       Branch first = branches.stream().filter(each -> each.error != null).findFirst().orElse(null);
-      branches.forEach(each -> failures.handOver(each, parent, each.equals(first)));
+      branches.forEach(each -> failures.handOver(each, parent));
       parent.isHandlingFailure = first != null && first.isHandlingFailure;
       error = first == null ? null : first.error;
     }

@@ -88,12 +88,15 @@ public final class PassOutcome {
    */
   private Throwable describe(Throwable thrown) {
     PassHost host = pass.host;
+    boolean isRateLimit = host.isRateLimit(thrown);
+    boolean hasUndone = pass.locked(() -> pass.started > startedBeforeLastAttempt);
+    boolean isFinal = !isRateLimit && (host.isFinal(thrown) || (hasUndone && !host.isStopped()));
+    if (!isFinal && !host.isStopped() && (isRateLimit || !host.isLastAttempt())) {
+      // The retry must not give a step whose failure was caught another try.
+      failures.storeAll();
+    }
     synchronized (pass) {
-      String step = failures.unhandledIn(pass.root).orElse(null);
-      boolean isLast = step != null || pass.started > startedBeforeLastAttempt;
-      host.describeFailure(
-          step,
-          !host.isRateLimit(thrown) && (host.isFinal(thrown) || (isLast && !host.isStopped())));
+      host.describeFailure(failures.causeOf(thrown).orElse(null), isFinal);
       return failures.originalOf(thrown);
     }
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Identifies a step or a wait in its execution. The uses of a name count from 1. */
 public record StepId(String name, int use) {
-  /** Returns the ID of an element of {@code waits}. */
+  /** Returns the ID of a wait in a request. */
   static StepId ofWait(Map<String, Object> wait) {
     Object name = wait.getOrDefault("event", wait.getOrDefault("children", wait.get("name")));
     return new StepId(String.valueOf(name), (int) StepEntry.number(wait, "use", 1));

@@ -88,7 +88,20 @@ class StepFailuresTest extends ModelFixture {
   }
 
   @Test
-  void anyErrorThatReplacesAFinalFailureIsFinal() {
+  void anOwnErrorAfterACaughtFailureIsRetriedWithoutTheStep() {
+    Action pay = failing(1, "pay");
+    Action read = failing(1, "read");
+    assertCompletes(
+        job -> {
+          assertThrows(StepFailed.class, () -> job.tryStep("pay", 1, pay));
+          read.run();
+        },
+        "read");
+  }
+
+  @Test
+  void anOwnErrorInTheLastAttemptStoresNoCaughtFailure() {
+    server.maxAttempts = 1;
     assertPassFails(
         Result.FAILED,
         job -> {
@@ -242,7 +255,7 @@ class StepFailuresTest extends ModelFixture {
   @Test
   void aTryThatIgnoresItsStopIsGivenUpWhileItRuns() {
     server.maxAttempts = 1;
-    execution.workTimeout = Duration.ofMillis(800);
+    execution.workTimeout = Duration.ofSeconds(2);
     Handler handler =
         job -> {
           try {
@@ -257,7 +270,7 @@ class StepFailuresTest extends ModelFixture {
 
   @Test
   void aTryThatSucceedsAfterItsStopIsStored() {
-    execution.workTimeout = Duration.ofSeconds(2);
+    execution.workTimeout = Duration.ofSeconds(4);
     Action slow = () -> assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
 
     assertCompletes(

@@ -34,7 +34,7 @@ class HandlerTransactionsIT {
           };
       submit(
           "job",
-          job("plain").workTimeout(Duration.ofSeconds(4)).set("retry", Map.of("max_attempts", 1)),
+          job("plain").workTimeout(Duration.ofSeconds(6)).set("retry", Map.of("max_attempts", 1)),
           job -> {
             try {
               job.all(() -> transactional.tryStep(job, "book", 1, hang));

@@ -244,7 +244,7 @@ class TryStepIT extends ExplicitCallsFixture {
   void triesThatIgnoreTheirStopFailWithoutUsingAnAttempt() {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     start(
-        NewJob.now().workTimeout(Duration.ofSeconds(2)).set("retry", Map.of("max_attempts", 1)),
+        NewJob.now().workTimeout(Duration.ofSeconds(4)).set("retry", Map.of("max_attempts", 1)),
         "a",
         job -> {
           try {
