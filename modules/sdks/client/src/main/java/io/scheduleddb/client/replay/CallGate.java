@@ -59,7 +59,11 @@ final class CallGate {
       pass.host.warn("ended", "calls %s after it has ended, which has no effect".formatted(call));
       throw new IllegalStateException(endedAs);
     } else if (branch == null || (caller != null && !caller.equals(Thread.currentThread()))) {
-      throw pass.fail(pass.host.newFailure("%s was called on a thread that is not the handler's; run concurrent calls with job.all(() -> job.step(...), () -> job.sleep(...)), and wait for the first of several events with waitForAny".formatted(call), false));
+      throw pass.fail(
+          pass.host.newFailure(
+              "%s was called on a thread that is not the handler's; run concurrent calls with job.all(() -> job.step(...), () -> job.sleep(...)), and wait for the first of several events with waitForAny"
+                  .formatted(call),
+              false));
     }
     return branch;
   }

@@ -80,7 +80,9 @@ final class FinalFailures {
 
   /** Passes the failures of a branch that has ended on to its parent. */
   void handOver(Branch branch, Branch parent) {
-    unstored.stream().filter(each -> each.owner.equals(branch)).forEach(each -> each.owner = parent);
+    unstored.stream()
+        .filter(each -> each.owner.equals(branch))
+        .forEach(each -> each.owner = parent);
   }
 
   /** Returns the step whose unstored failure has caused an exception. */

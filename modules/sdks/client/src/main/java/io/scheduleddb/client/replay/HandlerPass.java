@@ -3,7 +3,6 @@ package io.scheduleddb.client.replay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -200,11 +199,10 @@ public final class HandlerPass {
                         .formatted(name),
                     false));
           }
-          if (!pass.locked(() -> pass.stored.isDone(id))
-              && !reports.store(new NewStep(id, !pass.stored.hasProgress()))) {
+          if (!pass.isDone(id) && !reports.store(new NewStep(id, !pass.stored.hasProgress()))) {
             throw pass.unwind(branch);
           }
-          return pass.locked(() -> Objects.requireNonNull(pass.stored.get(id)).has("result"));
+          return pass.entryOf(id).has("result");
         });
   }
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -51,6 +52,15 @@ final class PassState {
 
   synchronized <T extends @Nullable Object> T locked(Supplier<T> action) {
     return action.get();
+  }
+
+  synchronized boolean isDone(StepId id) {
+    return stored.isDone(id);
+  }
+
+  /** Returns the entry of a step that is done. */
+  synchronized StepEntry entryOf(StepId id) {
+    return Objects.requireNonNull(stored.get(id));
   }
 
   /** Returns the branch of the current thread, or null if it has none. */

@@ -58,10 +58,10 @@ final class Steps {
       StepEntry entry;
       try {
         names.shareKey(id, sharedKey);
-        if (!pass.locked(() -> pass.stored.isDone(id))) {
+        if (!pass.isDone(id)) {
           runTry(new Try(branch, id, number, retries), work);
         }
-        entry = pass.locked(() -> Objects.requireNonNull(pass.stored.get(id)));
+        entry = pass.entryOf(id);
       } finally {
         names.release(id);
       }

@@ -3,7 +3,6 @@ package io.scheduleddb.client.replay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -68,7 +67,7 @@ final class Waits {
     } finally {
       names.release(id);
     }
-    return pass.locked(() -> Objects.requireNonNull(pass.stored.get(id)));
+    return pass.entryOf(id);
   }
 
   private void block(
@@ -76,7 +75,7 @@ final class Waits {
       StepId id,
       boolean isGroup,
       HandlerPass.Work<PendingWait, InterruptedException> begin) {
-    if (pass.locked(() -> pass.stored.isDone(id))) {
+    if (pass.isDone(id)) {
       return;
     }
     if (pass.locked(() -> isGroup ? !pass.stored.isSealed(id) : pass.stored.get(id) == null)) {
@@ -118,7 +117,7 @@ final class Waits {
   }
 
   private void choose(Branch branch, StepId id, Choice choice) {
-    if (pass.locked(() -> pass.stored.isDone(id))) {
+    if (pass.isDone(id)) {
       return;
     }
     if (pass.locked(() -> pass.stored.get(choice.deadline) == null)) {

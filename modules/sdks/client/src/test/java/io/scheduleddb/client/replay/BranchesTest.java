@@ -32,9 +32,9 @@ class BranchesTest extends ModelFixture {
                 () -> {
                   job.sleep("quote");
                   job.step("hotel");
-                  job.step("flight", ModelFixture::decline);
+                  job.step("flight", DECLINE);
                 },
-                () -> job.step("car", ModelFixture::decline));
+                () -> job.step("car", DECLINE));
           } catch (StepFailed e) {
             job.step("undo after " + e.getMessage());
           }
@@ -47,9 +47,7 @@ class BranchesTest extends ModelFixture {
   void theStepOfASiblingDoesNotMakeAFailurePermanent() {
     assertPassFails(
         Result.FAILED,
-        job ->
-            job.all(
-                1, List.of(() -> job.step("pay", ModelFixture::decline), () -> job.step("mail"))),
+        job -> job.all(1, List.of(() -> job.step("pay", DECLINE), () -> job.step("mail"))),
         "declined");
     assertEquals(List.of("mail"), server.names());
   }
@@ -57,9 +55,7 @@ class BranchesTest extends ModelFixture {
   @Test
   void aFailureThatAnotherErrorHidesDoesNotMakeThatErrorFinal() {
     assertPassFails(
-        Result.RETRIED,
-        job -> job.all(failing(1, "read"), () -> job.step("pay", ModelFixture::decline)),
-        "503");
+        Result.RETRIED, job -> job.all(failing(1, "read"), () -> job.step("pay", DECLINE)), "503");
   }
 
   @ParameterizedTest

@@ -101,7 +101,7 @@ class HistoryTest extends ModelFixture {
           Action work =
               () -> {
                 job.step("inner");
-                decline();
+                DECLINE.run();
               };
           assertThrows(ModelHost.StepFailed.class, () -> job.step("outer", work));
           calls("W next").handle(job);

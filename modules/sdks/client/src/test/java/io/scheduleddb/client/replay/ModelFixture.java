@@ -15,6 +15,11 @@ import org.junit.jupiter.api.Timeout;
 /** Gives each test one execution. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class ModelFixture {
+  static final Action DECLINE =
+      () -> {
+        throw new ModelHost.Final("declined");
+      };
+
   final ModelExecution execution = new ModelExecution();
   final ModelServer server = execution.server;
   final List<String> effects = execution.effects;
@@ -28,10 +33,6 @@ abstract class ModelFixture {
       }
       effects.add(effect);
     };
-  }
-
-  static void decline() {
-    throw new ModelHost.Final("declined");
   }
 
   void assertCompletes(Handler handler, String... expected) {

@@ -90,7 +90,7 @@ final class RandomHandler implements ModelExecution.Handler {
       case 9 ->
           random.nextBoolean()
               ? step(name)
-              : new Part(job -> job.step(name, ModelFixture::decline), List.of(), true);
+              : new Part(job -> job.step(name, ModelFixture.DECLINE), List.of(), true);
       case 10 -> tryCatch(sequence(depth - 1), sequence(depth - 1));
       case 11 -> tryFinally(sequence(depth - 1), sequence(depth - 1));
       default ->

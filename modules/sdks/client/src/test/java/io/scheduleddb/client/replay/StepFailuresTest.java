@@ -105,7 +105,7 @@ class StepFailuresTest extends ModelFixture {
     assertPassFails(
         Result.FAILED,
         job -> {
-          assertThrows(StepFailed.class, () -> job.step("pay", ModelFixture::decline));
+          assertThrows(StepFailed.class, () -> job.step("pay", DECLINE));
           throw new IOException("no fallback");
         },
         "no fallback");
@@ -114,8 +114,7 @@ class StepFailuresTest extends ModelFixture {
 
   @Test
   void aSnoozeStoresNoFailureButACompletionDoes() {
-    Handler caught =
-        job -> assertThrows(StepFailed.class, () -> job.step("a", ModelFixture::decline));
+    Handler caught = job -> assertThrows(StepFailed.class, () -> job.step("a", DECLINE));
 
     execution.pass(job -> {
       caught.handle(job);
@@ -128,7 +127,7 @@ class StepFailuresTest extends ModelFixture {
 
   @Test
   void aMarkerThatACrashHasLostIsStoredBeforeTheNextStep() {
-    Handler handler = saga(ModelFixture::decline, () -> {});
+    Handler handler = saga(DECLINE, () -> {});
     execution.movesUntilKill = 4;
     execution.pass(handler);
     assertEquals(List.of("charge", "generate"), server.names());
@@ -187,7 +186,7 @@ class StepFailuresTest extends ModelFixture {
                       "mail",
                       () -> {
                         work.run();
-                        decline();
+                        DECLINE.run();
                       }));
           job.sleep("night");
           job.step("mail", work);
@@ -225,8 +224,7 @@ class StepFailuresTest extends ModelFixture {
   @Test
   void theMarkerOfALongNameIsShortened() {
     String name = "x".repeat(128);
-    assertCompletes(
-        job -> assertThrows(StepFailed.class, () -> job.step(name, ModelFixture::decline)));
+    assertCompletes(job -> assertThrows(StepFailed.class, () -> job.step(name, DECLINE)));
     assertEquals("x".repeat(119) + " (failed)", server.names().getLast());
   }
 
