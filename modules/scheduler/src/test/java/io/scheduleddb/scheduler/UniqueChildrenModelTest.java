@@ -188,6 +188,9 @@ class UniqueChildrenModelTest {
     private void redeliver(Work work) {
       Work holder = holder(work.key);
       Work former = work.follows;
+      while (former != null && !former.isDeleted && former.follows != null) {
+        former = former.follows;
+      }
       if (former != null && !former.isDeleted && former.outcome == Outcome.COMPLETED) {
         holder = former;
       }

@@ -135,6 +135,20 @@ final class UniqueChildrenTest {
   }
 
   @Test
+  void aRedeliveredChildGetsTheResultThatItsHolderHasTakenFromAnotherJob() {
+    JsonObject parent = jobs.start("p", "");
+    List<String> ids = jobs.children(parent, TASK + KEY, "a", "b");
+    jobs.fail(jobs.take("a"));
+    JsonObject other = jobs.start("other", KEY);
+
+    http.send(202, "POST", "/executions/redeliver?status=failed&job=" + ids.getFirst(), "");
+    http.report(200, other, "complete", "{'result':7}");
+    http.send(202, "POST", "/executions/redeliver?status=failed", "");
+
+    assertEquals("7, 7", seen(parent, "/result"));
+  }
+
+  @Test
   void endingTheParentOrItsGroupLeavesTheHolderAlone() {
     jobs.create("holder", KEY);
     jobs.sleep(jobs.take("holder"), "1h");

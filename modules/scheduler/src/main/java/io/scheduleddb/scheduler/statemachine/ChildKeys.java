@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// A follower is an ordinary child whose execution stays `HELD`, so whatever lists, counts or
 /// cancels children applies to it, and never reaches the holder. [FollowerOutcomes] ends it.
 final class ChildKeys {
-  /// The followers that the search for a deadlock reads. Beyond them, it assumes that there is
-  /// none.
+  /// The followers that a search reads. Beyond them, it finds nothing.
   private static final int MAX_EXAMINED_FOLLOWERS = 64;
 
   private ChildKeys() {}
@@ -79,8 +78,7 @@ final class ChildKeys {
         || StepRecords.parentOf(context.notes(), job) == null) {
       return null;
     }
-    HolderLink link = HolderLink.of(context.notes(), job);
-    Job former = link == null ? null : context.store().job(link.job());
+    Job former = formerHolder(job, context);
     if (former != null
         && former.status() == JobStatus.COMPLETED
         && job.status() != JobStatus.COMPLETED
@@ -90,6 +88,20 @@ final class ChildKeys {
     }
     Job holder = UniqueJobs.holder(job.spec(), context);
     return holder == null || holder.number() == job.number() ? null : holder;
+  }
+
+  /// Returns the job that a child has followed, or null. If that one has since become a follower
+  /// too, its own holder has done the work.
+  private static @Nullable Job formerHolder(Job child, ReadContext context) {
+    HolderLink link = HolderLink.of(context.notes(), child);
+    for (int hops = 0; link != null && hops < MAX_EXAMINED_FOLLOWERS; hops++) {
+      Job job = context.store().job(link.job());
+      link = job == null ? null : HolderLink.of(context.notes(), job);
+      if (link == null) {
+        return job;
+      }
+    }
+    return null;
   }
 
   /// Returns why the unique key of a job keeps it from being redelivered, or null.
@@ -119,8 +131,7 @@ final class ChildKeys {
   /// Returns whether a child has followed a job that has failed. A bulk redelivery leaves it out,
   /// because the work would be done twice if that job were redelivered later.
   static boolean hasFailedHolder(Job job, ReadContext context) {
-    HolderLink link = HolderLink.of(context.notes(), job);
-    Job holder = link == null ? null : context.store().job(link.job());
+    Job holder = formerHolder(job, context);
     return holder != null
         && (holder.status() == JobStatus.FAILED || holder.status() == JobStatus.TIMEOUT);
   }

@@ -79,7 +79,9 @@ final class FollowerOutcomes {
         Objects.requireNonNullElse(
             context.writer().outcome(number, due),
             Objects.requireNonNullElse(holder.status().outcome(), Outcome.CANCELLED));
-    new HolderLink(number, id, due).save(context.notes(), child.number());
+    // A holder that has become a follower itself has no result.
+    Instant source = HolderLink.exists(context.notes(), number) ? Instant.EPOCH : due;
+    new HolderLink(number, id, source).save(context.notes(), child.number());
     end(child, outcome, subject + "ended with the outcome " + outcome.text(), context);
     return true;
   }

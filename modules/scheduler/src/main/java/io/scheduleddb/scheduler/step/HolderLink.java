@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param job the number of the job that held the child's unique key
 /// @param ended the execution whose outcome the child has taken, or null if it hasn't. The epoch
-///   stands for one that had been purged
+///   stands for one whose result isn't available
 public record HolderLink(long job, JobId id, @Nullable Instant ended) {
   private static final ExecutionNote<String> LINK = ExecutionNote.text("!holder");
   private static final ExecutionNote<String> CALLER = ExecutionNote.text("!caller");
