@@ -81,9 +81,7 @@ export class LateCalls {
     const id = idOf(call);
     const previous = this.#markOf(id);
     const isBranch = call.site.branch !== undefined && !call.site.branch.interruption;
-    if (!isBranch) {
-      marks.add('joined');
-    }
+    marks.add('joined');
     if (queue.isUnwinding || this.pass.isWoken) {
       return;
     }

@@ -159,7 +159,15 @@ export class ProgramRun {
   async #read({ world, isCaught }: Pass, canFail = true): Promise<void> {
     if (this.#random(3) === 0) {
       await world.read(this.#delayMs());
-      if (canFail && !isCaught && this.hasFailingReads && this.#random(10) === 0 && this.#failedReads++ < 3) {
+      // A failure in the last attempt would end the execution.
+      if (
+        canFail &&
+        !isCaught &&
+        !world.isLastAttempt &&
+        this.hasFailingReads &&
+        this.#random(10) === 0 &&
+        this.#failedReads++ < 3
+      ) {
         throw new Error(READ_ERROR);
       }
     }

@@ -15,6 +15,7 @@ const MAX_PASSES = 500;
 /** What a simulated handler can do besides calling its job. */
 export interface World {
   pass: number;
+  isLastAttempt: boolean;
   /** Works for a time, in milliseconds. */
   read(ms: number): Promise<void>;
   /** @param apply is called if the effect happens, which a kill can prevent */
@@ -152,7 +153,9 @@ export class Simulation {
       }
     };
     const act = (name: string, ms = 0) => attempt.job.step(name, () => read(ms).then(() => effect(name)));
-    void attempt.run((job) => this.handler(job, { pass, read, effect, act, isAlive: () => isAlive }));
+    void attempt.run((job) =>
+      this.handler(job, { pass, isLastAttempt: facts.isLastAttempt, read, effect, act, isAlive: () => isAlive }),
+    );
   }
 }
 
