@@ -153,6 +153,7 @@ def test_a_final_failure_is_stored_in_a_form_that_release_1_5_replays(effect):
     assert {key: each["kind"] for key, each in steps.items()} == {("a", 1): "failure", ("a (failed)", 1): "step"}
     assert steps["a", 1]["result"] == {
         "reason": "declined",
+        "last": True,
         "name": "StepFailedError",
         "message": 'the step "a" failed: declined',
         "classes": ["scheduled_db._errors.StepFailedError"],

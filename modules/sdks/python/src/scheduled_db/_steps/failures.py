@@ -37,6 +37,7 @@ def _record_of(error: StepFailedError) -> Json:
     """Return the record of a plain step. `reason` tells it from the copies of release 1.5, which reads the rest."""
     return {
         "reason": error.reason,
+        "last": True,
         "name": "StepFailedError",
         "message": str(error),
         "classes": ["scheduled_db._errors.StepFailedError"],
