@@ -138,3 +138,26 @@ def test_concurrent_calls_and_groups_share_a_semaphore(app, run):
         return await asyncio.gather(*map(call, range(3)))
 
     assert run(flow) == [0, 2, 4]
+
+
+def test_every_pass_gets_the_results_of_calls_in_the_order_in_which_they_finished(app, run):
+    double = app.task(name="double")(lambda number: 2 * number)
+    orders = []
+
+    async def flow(job):
+        order = []
+        for each in asyncio.as_completed([job.acall(f"call {n}", double.job(n)) for n in range(8)]):
+            order.append(await each)
+        orders.append(order)
+        for _ in range(4):
+            await job.asleep("rest", "1s")
+
+    run(flow)
+    assert orders == [orders[0]] * 5
+
+
+def test_branches_that_run_one_at_a_time_can_share_a_name(run):
+    def flow(job):
+        return job.all([partial(job.step, "book", int, n) for n in range(3)], concurrency=1)
+
+    assert run(flow) == [0, 1, 2]

@@ -8,6 +8,7 @@ export interface Join {
   parent: Branch | undefined;
   /** The number of branches that its `concurrency` still holds back. */
   queued: number;
+  isSerial: boolean;
   /** By the index of the branch. */
   errors: Map<number, unknown>;
 }
@@ -37,9 +38,9 @@ export function interrupt(branch: Branch | undefined, error: unknown): void {
   }
 }
 
-/** Returns whether two calls are in different branches of one join. */
-export function areJoined(first: Branch | undefined, second: Branch | undefined): boolean {
-  return pathOf(first).some((a) => pathOf(second).some((b) => a !== b && a.join === b.join));
+/** Returns the join that has two calls in different branches, if any. */
+export function joinOf(first: Branch | undefined, second: Branch | undefined): Join | undefined {
+  return pathOf(first).find((a) => pathOf(second).some((b) => a !== b && a.join === b.join))?.join;
 }
 
 /** Returns a branch and those that contain it. */

@@ -1,6 +1,6 @@
 // Refuses the calls that a later pass couldn't match or repeat.
 
-import { areJoined } from './branch.js';
+import { joinOf } from './branch.js';
 import type { PassState } from './pass-state.js';
 import { type Call, describe } from './pending-call.js';
 import { MAX_STEPS } from './worker-notes.js';
@@ -12,7 +12,8 @@ export function checkName(pass: PassState, call: Call): void {
     return;
   }
   pass.checkName('step name', name);
-  if (state.pending) {
+  // Timing would decide which branch gets which use.
+  if (state.pending || joinOf(state.branch, call.site.branch)?.isSerial === false) {
     throw pass.reject(`the step name "${name}" is used twice at the same time; add an ID to the name`);
   }
   const outer = state.outer ?? call.site.outer;
@@ -40,7 +41,7 @@ export function checkName(pass: PassState, call: Call): void {
 export function checkOverlap(pass: PassState, call: Call): void {
   const { isNested, branch, madeAt } = call.site;
   for (const other of isNested ? [] : pass.queue.pending) {
-    if (other.site.isNested || areJoined(branch, other.site.branch)) {
+    if (other.site.isNested || joinOf(branch, other.site.branch)) {
       continue;
     }
     // A step that an earlier result has left behind, as when `Promise.all` has thrown, may finish beside a wait.

@@ -47,7 +47,11 @@ class Branch:
 
     def is_beside(self, other: "Branch") -> bool:
         """Return whether the two are in different branches of one `job.all`."""
-        return next((a.join is b.join for a, b in zip(self.path, other.path, strict=False) if a is not b), False)
+        return self.join_with(other) is not None
+
+    def join_with(self, other: "Branch") -> "Call | None":
+        pairs = zip(self.path, other.path, strict=False)
+        return next((a.join if a.join is b.join else None for a, b in pairs if a is not b), None)
 
 
 @dataclass
@@ -93,6 +97,7 @@ class Call:
     inner: Scope = field(default_factory=Scope)
     # For `job.all`: all of its branches, including those that haven't started.
     branches: list[Branch] = field(default_factory=list)
+    is_serial: bool = False
 
     def __str__(self) -> str:
         return {"all": "job.all", "snooze": "snooze"}.get(self.kind) or f'the {self.kind} "{self.name}"'

@@ -90,7 +90,7 @@ class ChildGroup(Generic[R]):
     async def __aiter__(self) -> AsyncIterator[JobOutcome[R]]:
         cursor = None
         while True:
-            with self._pass.busy():
+            with self._pass.busy(is_read=True):
                 children, cursor = await WORK.run(self._page, cursor)
             self._pass.touch()
             for child in children:

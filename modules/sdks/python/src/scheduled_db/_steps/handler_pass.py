@@ -51,6 +51,8 @@ class HandlerPass:
         self.margin = min(_TIMEOUT_MARGIN_SECONDS, self.work_timeout / 4)
         self.deadline = runtime.started_at + self.work_timeout - self.margin
         self.requests = 0
+        # The requests among those that read the results of a group.
+        self.reads = 0
         self.active_at = runtime.now()
         self._is_budget_reset = False
         self._report_slots = threading.Semaphore(_MAX_CONCURRENT_REPORTS)
@@ -133,13 +135,15 @@ class HandlerPass:
             )
 
     @contextmanager
-    def busy(self) -> Iterator[None]:
+    def busy(self, *, is_read: bool = False) -> Iterator[None]:
         """Keep the pass from ending."""
         self.requests += 1
+        self.reads += is_read
         try:
             yield
         finally:
             self.requests -= 1
+            self.reads -= is_read
             self.runtime.wake(self)
 
     @contextmanager

@@ -50,6 +50,7 @@ class Join:
 
     async def run(self, functions: list[Function], concurrency: int | None) -> list[Any]:
         branches = self._call.branches = [Branch(self._call) for _ in functions]
+        self._call.is_serial = concurrency == 1
         self._pass.has_concurrency |= len(branches) > 1
         self._queued.extend(zip(branches, functions, strict=True))
         for _ in functions[:concurrency]:

@@ -32,7 +32,8 @@ class Names:
         if call.kind != "event":
             name = stored_name(name, call.outer.identity if call.outer else "")
         # Timing would decide which of two concurrent calls gets which use.
-        if (latest := scope.latest.get(name)) and (not latest.has_ended or latest.branch.is_beside(call.branch)):
+        join = latest.branch.join_with(call.branch) if (latest := scope.latest.get(name)) else None
+        if latest and (not latest.has_ended or (join and not join.is_serial)):
             raise self._pass.reject(f'the name "{call.name}" is used twice at the same time; add an ID to the name')
         scope.latest[name] = call
         call.identity = f"{name} {NESTING}{scope.results[name] + 1}" if scope.results[name] else name

@@ -121,8 +121,8 @@ class Scheduler:
             handler_pass.release(*ended)
             return True
         first = min(filter(self._is_deliverable, handler_pass.calls(State.FINISHED)), key=self._order_of, default=None)
-        # A result with a lower order may be on its way.
-        if not first or (handler_pass.requests and self._order_of(first) > self._journal.cursor):
+        # A result with a lower order may be on its way, or the handler may still be reading one.
+        if not first or handler_pass.reads or (handler_pass.requests and self._order_of(first) > self._journal.cursor):
             return False
         handler_pass.release(first)
         return True
