@@ -208,9 +208,16 @@ class UniqueChildrenModelTest {
       trace.add("cancel " + parent.job());
       simulation.ask(jobs -> jobs.cancel(parent.job(), null, Precondition.none()));
       fail(parent);
-      all.stream()
-          .filter(work -> parent.equals(work.parent) && work.outcome == null)
-          .forEach(this::stop);
+      List<Work> children =
+          all.stream().filter(work -> parent.equals(work.parent) && work.outcome == null).toList();
+      children.forEach(child -> child.outcome = Outcome.CANCELLED);
+      for (Work child : children) {
+        // The children of other parents take the key, unless a window keeps it.
+        all.stream()
+            .filter(other -> child.equals(other.follows) && other.outcome == null)
+            .forEach(follower -> open(follower, holder(child.key)));
+        stop(child);
+      }
     }
 
     /// Ends a job that has been cancelled.

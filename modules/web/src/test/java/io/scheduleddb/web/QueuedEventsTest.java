@@ -156,7 +156,20 @@ final class QueuedEventsTest {
   }
 
   @Test
-  void anEventWarnsIfTheHandlerHasMovedOnFromItsWait() {
+  void anEventWithoutAnIdWarnsIfTheHandlerHasMovedOnFromItsWait() {
+    moveOn();
+
+    assertTrue(warnings("").getFirst().contains("has stopped waiting for the event 'paid'"));
+  }
+
+  @Test
+  void anEventWithAnIdDoesNotWarnBetweenTheRoundsOfALoop() {
+    moveOn();
+
+    assertEquals(List.of(), warnings("a"));
+  }
+
+  private void moveOn() {
     String choice =
         "{'waits':[{'event':'paid','timeout':'364d'},{'name':'answer (deadline)','delay':'1m'}]}";
     worker.report(200, start(), "suspend", choice);
@@ -164,10 +177,6 @@ final class QueuedEventsTest {
     JsonObject lease = worker.resume();
     worker.report(200, lease, "step", "{'name':'answer (decision)','result':{'event':null}}");
     worker.report(200, lease, "suspend", "{'waits':[{'name':'later','delay':'1h'}]}");
-
-    assertTrue(warnings("a").getFirst().contains("has stopped waiting for the event 'paid'"));
-    await(200, worker.resume(), 2);
-    assertEquals(List.of(), warnings("b"));
   }
 
   @Test

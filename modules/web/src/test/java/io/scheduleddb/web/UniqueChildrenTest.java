@@ -191,6 +191,23 @@ final class UniqueChildrenTest {
     assertEquals("'c'", jobs.payloads());
   }
 
+  @ParameterizedTest
+  @CsvSource({"200, POST, /jobs/first/cancel", "204, DELETE, /jobs/first"})
+  void oneFollowerRunsIfItsHolderEndsWithAnotherParent(int status, String method, String path) {
+    JsonObject first = jobs.start("first", "");
+    List<JsonObject> parents = List.of(jobs.start("p", ""), jobs.start("q", ""));
+    jobs.children(first, TASK + KEY, "lost");
+    jobs.awaitChildren(first);
+    for (JsonObject parent : parents) {
+      jobs.children(parent, TASK + KEY, "c");
+      jobs.awaitChildren(parent);
+    }
+
+    http.send(status, method, path, "");
+
+    assertEquals("'c'", jobs.payloads());
+  }
+
   @Test
   void aChildFollowsAHolderThatIsPostponed() {
     http.send(201, "POST", "/jobs", "{'id':'holder','delay':'1h'" + TASK + KEY + "}");

@@ -68,20 +68,23 @@ record EventSender(
               .formatted(name));
     }
     StepRecords records = lease.isSuspended() ? records(entry.job(), due) : null;
-    return records != null && hasStoppedWaiting(records)
+    // A handler whose events have IDs reads them in a loop.
+    return records != null
+            && eventId == null
+            && !records.hasEventIds()
+            && hasStoppedWaiting(records)
         ? List.of(
             "the handler has stopped waiting for the event '%s', and reads it only if it waits for it again"
                 .formatted(name))
         : List.of();
   }
 
-  /// Returns whether the last wait has timed out, or a decided `waitForAny` has left it open.
+  /// Returns whether a decided `waitForAny` has left the last wait open.
   private boolean hasStoppedWaiting(StepRecords records) {
     StoredStep last = records.events(name).last();
-    if (last == null || last.isDone()) {
-      return last != null && last.isExpiredEvent();
-    }
-    return CallConventions.isOpenEnded(records.due(), last.until())
+    return last != null
+        && !last.isDone()
+        && CallConventions.isOpenEnded(records.due(), last.until())
         && AwaitedWaits.of(records).stream().noneMatch(wait -> wait.name().equals(last.name()));
   }
 

@@ -148,6 +148,11 @@ final class ChildKeys {
   static void follow(
       Job child, Instant due, SlotEntry.Cause cause, Job holder, ApplyContext context) {
     context.executions().open(child, due, cause, HELD);
+    link(child, holder, context);
+  }
+
+  /// Makes a child whose execution is held follow a job.
+  static void link(Job child, Job holder, ApplyContext context) {
     new HolderLink(holder.number(), holder.id(), null).save(context.notes(), child.number());
     new Followers(holder.number()).add(context.notes(), child.number());
     if (FollowerOutcomes.hasFinished(holder, context)) {

@@ -39,7 +39,11 @@ final class StepOperationTransitions {
       Long next =
           switch (key.kind()) {
             case DELETE_OBSOLETE_STEPS -> deleteObsoleteSteps(operation, context);
-            case END_FOLLOWERS -> FollowerOutcomes.endNext(key.job(), context) ? cursor : null;
+            case END_FOLLOWERS ->
+                KeyTakeover.moveNext(key.job(), context)
+                        || FollowerOutcomes.endNext(key.job(), context)
+                    ? cursor
+                    : null;
             case CANCEL_CHILDREN, REDELIVER_CHILDREN, UPDATE_CHILDREN, CHECK_GROUP ->
                 visitChild(operation, cursor, check, context);
           };

@@ -194,6 +194,10 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return get(VALUE, name);
   }
 
+  public boolean hasEventIds() {
+    return !range(EventList.ID, "", 1).isEmpty();
+  }
+
   public List<String> marks() {
     return state.marks == 0
         ? List.of()
