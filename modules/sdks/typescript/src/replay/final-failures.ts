@@ -84,9 +84,13 @@ export class FinalFailures {
     if (!isFinal && !budget.isLast && !job.signal.aborted) {
       await this.store();
     }
+    const isStored = this.#unstored.length === 0;
     this.#unstored = [];
     this.pass.queue.rejected.length = 0;
     const reported = this.#causes.has(error) ? this.#causes.get(error) : error;
+    if (error instanceof StepFailedError && isStored) {
+      job.log(`The handler has acted on the failure of the step "${error.step}", so only a restart runs it again`);
+    }
     if (isFinal) {
       budget.makeFinal(reported);
     }

@@ -41,6 +41,11 @@ export class MissingCalls {
     const errors = joins.errors.filter((error) => !failures.isFinal(error));
     const probe = history.proven ? SECOND_PROBE : FIRST_PROBE;
     const mayArrive = call && hasOtherBranch && errors.length === 0;
+    if (mayArrive && (pass.host.stopping.aborted || pass.host.job.signal.aborted)) {
+      this.#probed = undefined;
+      pass.repeat();
+      return;
+    }
     if (mayArrive && !idle.hasPassed(this.#probed ? probe.endMs : probe.unwindMs)) {
       return;
     }
@@ -66,6 +71,7 @@ function messageOf(call: Call, missing: StoredCall): string {
   return (
     `the handler reached the new ${describe(call)} before the stored ${describe(missing)}, so nothing new has run. ` +
     'If its code has changed, restore it, guard a new step with job.changed, or name a removed one in job.retire. ' +
-    'If the steps are named after a list that can change, read the list in a step, and retire them'
+    'If the steps are named after a list that can change, read the list in a step, and retire them. ' +
+    'If a timer or a read has chosen another path, make that decision in a step'
   );
 }

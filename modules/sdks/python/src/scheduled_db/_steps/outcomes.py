@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
-from .._errors import JobStopped, JobSuspension, without_group
+from .._errors import JobStopped, JobSuspension, StepFailedError, without_group
 from .._logs import warn
 from .._threads import post
 from .._wire import Json, present
@@ -87,6 +87,10 @@ class Outcomes:
         is_unwinding = handler_pass.is_probing or isinstance(raised, JobSuspension | asyncio.CancelledError)
         if handler_pass.suspension is not None and is_unwinding:
             return None
+        if isinstance(raised, StepFailedError) and not self._failures.unstored:
+            handler_pass.lease.log(
+                f'The handler has acted on the failure of the step "{raised.step}", so only a restart runs it again'
+            )
         for failure, original in self._failures.originals.items():
             if raised is not None and without_group(raised) is failure:
                 handler_pass.settled_errors.append(original)
@@ -143,7 +147,9 @@ class Outcomes:
 
     def warn_of_unreached_step(self) -> None:
         granted = self._pass.lease.granted
-        if (name := granted.get("failed_step")) and not self._steps.has_run_failed_step:
+        # Unless stored steps had its name, the step has only left a list, or the code.
+        name = granted.get("failed_step")
+        if (name, 1) in self._pass.history.reached and not self._steps.has_run_failed_step:
             warn(
                 f'The job {granted["job_id"]} completed without reaching the step "{name}", whose failure caused its '
                 "retry. If the step is in a loop, put each item's ID in its name"

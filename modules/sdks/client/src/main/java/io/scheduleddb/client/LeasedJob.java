@@ -325,9 +325,7 @@ final class LeasedJob implements JobContext {
     rethrow(used == null ? null : used.pass().outcome().finish());
     LeaseReport suspension = used == null ? null : used.suspension();
     Object failedStep = lease.value("failed_step");
-    if (suspension == null
-        && failedStep != null
-        && (used == null || !used.pass().hasReachedFailedStep())) {
+    if (suspension == null && used != null && used.pass().hasSkippedFailedStep()) {
       BackgroundLog.log(
           System.Logger.Level.WARNING,
           "The handler completed %s without reaching the step \"%s\", whose failure caused the retry. If a loop repeats that name over a list that has changed, items were skipped; put each item's ID in the name"

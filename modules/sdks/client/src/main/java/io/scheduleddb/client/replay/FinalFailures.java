@@ -24,6 +24,9 @@ final class FinalFailures {
   /** The exceptions of plain steps, by those that the handler got instead. */
   private final IdentityHashMap<Throwable, Throwable> originals = new IdentityHashMap<>();
 
+  /** The steps of the exceptions that the handler has received. */
+  private final IdentityHashMap<Throwable, String> steps = new IdentityHashMap<>();
+
   private static final class Unstored {
     final String step;
     final Throwable error;
@@ -69,6 +72,7 @@ final class FinalFailures {
       if (original != null) {
         originals.put(error, original);
       }
+      steps.put(error, id.name());
       branch.isHandlingFailure = true;
     }
     return error;
@@ -83,6 +87,11 @@ final class FinalFailures {
     unstored.stream()
         .filter(each -> each.owner.equals(branch))
         .forEach(each -> each.owner = parent);
+  }
+
+  /** Returns the step of an exception that no redelivery removes. */
+  Optional<String> permanentStepOf(Throwable thrown) {
+    return Optional.ofNullable(steps.get(thrown)).filter(_ -> causeOf(thrown).isEmpty());
   }
 
   /** Returns the step whose unstored failure has caused an exception. */

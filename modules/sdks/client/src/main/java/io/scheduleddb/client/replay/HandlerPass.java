@@ -90,9 +90,9 @@ public final class HandlerPass {
     return pass.locked(() -> pass.stored.isSealed(group));
   }
 
-  /** Returns whether this pass has run the step whose failure caused the retry. */
-  public boolean hasReachedFailedStep() {
-    return steps.hasReachedFailedStep;
+  /** Returns whether only stored steps had the name of the one whose failure caused the retry. */
+  public boolean hasSkippedFailedStep() {
+    return steps.hasUsedFailedName && !steps.hasReachedFailedStep;
   }
 
   /** Refuses all further calls with this message. */

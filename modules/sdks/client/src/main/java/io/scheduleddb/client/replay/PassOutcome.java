@@ -95,6 +95,11 @@ public final class PassOutcome {
       // The retry must not give a step whose failure was caught another try.
       failures.storeAll();
     }
+    pass.locked(() -> failures.permanentStepOf(thrown))
+        .map(
+            "The handler has acted on the failure of the step \"%s\", so only a restart runs it again"
+                ::formatted)
+        .ifPresent(host::log);
     synchronized (pass) {
       host.describeFailure(failures.causeOf(thrown).orElse(null), isFinal);
       return failures.originalOf(thrown);

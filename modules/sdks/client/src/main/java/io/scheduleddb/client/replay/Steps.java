@@ -27,6 +27,9 @@ final class Steps {
   /** Whether this pass has run the step whose failure caused the retry. */
   volatile boolean hasReachedFailedStep;
 
+  /** Whether it has used that step's name, possibly only for stored steps. */
+  volatile boolean hasUsedFailedName;
+
   /** One try of a call. Only {@code tryStep} has retries. */
   private record Try(Branch branch, StepId id, int number, @Nullable Retries retries) {}
 
@@ -55,6 +58,9 @@ final class Steps {
     String sharedKey = null;
     for (int number = 1; ; number++) {
       StepId id = gate.claim(branch, name, "step");
+      if (pass.locked(() -> pass.stored.isFailedStep(id))) {
+        hasUsedFailedName = true;
+      }
       StepEntry entry;
       try {
         names.shareKey(id, sharedKey);
