@@ -48,7 +48,8 @@ class CheckersScriptTest {
         "PartitionIT.java",
         "KillLoopIT.java",
         "RollingUpgradeIT.java",
-        "replay-races.test.ts",
+        "replay-property.test.ts",
+        "test_generated_handlers.py",
         "test_value_property.py"
       })
   void theSimulationAndTheCheckersAreNeverRerun(String file) throws Exception {
