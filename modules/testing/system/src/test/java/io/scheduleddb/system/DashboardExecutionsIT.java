@@ -76,7 +76,9 @@ class DashboardExecutionsIT {
     browser.go("jobs/new").type("URL to call", node.receiver.url("/tested")).type("ID", "tested");
     browser.click("Add header").type("Header 1 name", "X-Token");
     browser.type("Header 1 value", "{secret:typo}").sees("Warning: ");
-    browser.type("Header 1 value", "{secret:token}").click("Send test call").sees("HTTP 2");
+    // The button moves when the warning disappears.
+    browser.type("Header 1 value", "{secret:token}").stopsSeeing("Warning: ");
+    browser.click("Send test call").sees("HTTP 2");
     assertFalse(browser.expand("Request ").text().contains("s3cr3t"));
     assertEquals("s3cr3t", node.receiver.received().getLast().headers().get("x-token"));
     assertEquals(404, api.get("/jobs/tested").status());
