@@ -13,6 +13,7 @@ import io.scheduleddb.junit.ScheduledDbExtension;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
 import java.net.URI;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
@@ -91,8 +92,10 @@ final class ScenarioPlayer implements GuideExamples.Host {
     String[] words = step.split(" ", 3);
     switch (words[0]) {
       case "reply" -> reply(words[1], words[2].split(" "));
-      case "advance" ->
-          node.client().send(ApiRequest.post("/test/clock").field("advance", words[1]));
+      case "advance" -> {
+        ApiRequest request = ApiRequest.post("/test/clock").field("advance", words[1]);
+        node.client().send(request.timeLimit(Duration.ofMinutes(2)));
+      }
       case "stop" -> workers.forEach(Worker::close);
       case "post" -> {
         ApiRequest request = ApiRequest.post(words[1]);
