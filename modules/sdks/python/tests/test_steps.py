@@ -81,7 +81,7 @@ def test_nested_and_long_names_stay_apart(run, effect):
         (lambda job: job.all([list] * 1001), "limit of 1000 branches"),
         (lambda job: job.all([[]]), "has the type list; expected a function"),
         (lambda job: job.all([list], concurrency=0), "expected an integer of at least 1"),
-        (lambda job: job.all([partial(job.step, "a", list)] * 2, concurrency=1), "add an ID to the name"),
+        (lambda job: job.all([partial(job.step, "a", list)] * 2), "add an ID to the name"),
         (lambda job: job.sleep("a", "soon"), "a wait was rejected"),
     ],
 )

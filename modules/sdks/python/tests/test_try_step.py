@@ -45,7 +45,9 @@ def test_a_saga_delivers_or_refunds_but_never_both(start, scheduled_db, app, eff
     [attempt] = execution_of(app, handle)["attempts"]
     reason = "ConnectionResetError: [Errno 104] generate"
     assert effect == expected
-    assert attempt["log"] == [f'Try {n + 1} of the step "generate" failed: {reason}' for n in range(fails)]
+    tries = [f'Try {n + 1} of the step "generate" failed: {reason}' for n in range(fails)]
+    advice = 'The handler has acted on the failure of the step "generate", so only a restart runs it again'
+    assert attempt["log"] == ([*tries, advice] if fails == 3 else tries)
     assert attempt.get("error_message") == (f'the step "generate" failed: {reason}' if fails == 3 else None)
 
 
