@@ -44,7 +44,7 @@ export function checkOverlap(pass: PassState, call: Call): void {
     if (other.site.isNested || joinOf(branch, other.site.branch)) {
       continue;
     }
-    // A step that an earlier result has left behind, as when `Promise.all` has thrown, may finish beside a wait.
+    // A step that an earlier result has left behind, as when `Promise.all` has thrown, may finish during a wait.
     if (other.isTimed || (call.isTimed && other.site.madeAt === madeAt)) {
       throw pass.reject(
         `${describe(call)} was called while ${describe(other)} was pending; to wait for both, use ` +

@@ -34,7 +34,7 @@ export class MissingCalls {
     const { pass, joins, failures } = this;
     const { history, idle, marks, queue } = pass;
     const call = (this.#probed ?? held).find((each) => history.obstacle(each));
-    // Beside the waits of other branches, a native join can have stored steps without ever showing an overlap.
+    // While other branches wait, a native join can have stored steps without ever showing an overlap.
     const mayBeNative = marks.showConcurrency || (call?.site.branch !== undefined && !history.proven);
     const hasOtherBranch = mayBeNative || joins.hasBranchWithout(queue.pending) || joins.hasQueued;
     // A branch that has failed explains why its calls are missing.

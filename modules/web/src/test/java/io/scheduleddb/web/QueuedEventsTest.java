@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Tests events with IDs, and what the sender of a late event is told.
+/// Tests events with IDs, and the response to a late event.
 final class QueuedEventsTest {
   private static final String EVENTS = "/jobs/p/events";
 

@@ -18,8 +18,8 @@ import java.util.Objects;
 /// Gives the [Followers] of a job its outcome. [StepOperations#endFollowers] begins that, and
 /// [StepOperationTransitions] continues it.
 ///
-/// The outcome is read anew for each follower, so if the holder runs again meanwhile, the remaining
-/// ones wait for that execution.
+/// The outcome is read for each follower, so if the holder runs again meanwhile, the remaining ones
+/// wait for that execution.
 final class FollowerOutcomes {
   private FollowerOutcomes() {}
 

@@ -240,7 +240,7 @@ final class HandlerPool {
       LeaseReport early = state.takeEarlyReport();
       if (early != null) {
         if (early.isSuspension()) {
-          // The next try may run beside the one that hangs.
+          // The next try may overlap with the one that hangs.
           executions.remove(job.executionId(), state);
         }
         reports.add(early, job, () -> held.remove(state));

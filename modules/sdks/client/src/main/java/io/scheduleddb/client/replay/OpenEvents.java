@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * a sender is never refused between two calls. The methods need the lock of the pass.
  *
  * <p>Each use of an event is consumed once: by a decision, or by a {@code waitForEvent} of its own.
- * A mark tells later passes which uses belong to {@code waitForAny}.
+ * A mark records which uses belong to {@code waitForAny}.
  */
 final class OpenEvents {
   private static final Duration LONGEST_WAIT = Duration.ofDays(366);

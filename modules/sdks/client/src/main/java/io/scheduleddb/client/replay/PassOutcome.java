@@ -16,7 +16,7 @@ public final class PassOutcome {
   private final HangingTries hanging;
   private final Consumer<Set<StepId>> rememberProof;
 
-  /** The steps that had started when the handler was told that this is the last attempt. */
+  /** The steps that had started when the handler read that this is the last attempt. */
   private int startedBeforeLastAttempt = Integer.MAX_VALUE;
 
   PassOutcome(

@@ -75,7 +75,7 @@ final class WorkerNotes {
     return revoked.contains(id);
   }
 
-  /** Returns whether a step is a note, or a note says that no pass has to reach it. */
+  /** Returns whether a step is a note, or a note exempts it from being reached. */
   boolean covers(StepId id) {
     return isNote(id) || revoked.contains(id) || nested.contains(id.name());
   }
